@@ -10,10 +10,13 @@ import {
   type MethodContext,
   type MountedService,
   OverloadedError,
+  RaftError,
+  type RaftGroup,
   type RaftHost,
   UnavailableError,
 } from '@lolraft/raft-core';
 import type { KvsAppOptions } from '../../machine/app.js';
+import { STATS_QUERY } from '../../machine/state/stats-query.js';
 import type { Store } from '../../machine/state/store.js';
 import { checkNotInRepair } from '../repair.js';
 import { checkHasUser } from '../../machine/users/requests.js';
@@ -52,6 +55,8 @@ interface Subscription {
   /** The group's minimum election timeout (milliseconds). */
   readonly electionTimeout: number;
   readonly leave: () => void;
+  /** See `awaitCommitted`. */
+  readonly barrier: () => Promise<void> | undefined;
   /**
    * Reserves memory for watches; negative bytes release it.
    * @throws {OverloadedError} if the node has too little. Nothing is reserved then.
@@ -71,6 +76,21 @@ interface WatchedGroup {
 
 function groupNamed(name: string): GroupId {
   return groupId(name === '' ? DEFAULT_GROUP : name);
+}
+
+/**
+ * Resolves when a follower has applied all that is committed now, but after an election timeout at the latest.
+ * Undefined at a leader, and without one.
+ */
+function awaitCommitted(group: RaftGroup): Promise<void> | undefined {
+  if (group.isLeader || group.status().leader === undefined) return undefined;
+  return group.read(STATS_QUERY, { timeout: group.electionTimeout }).then(
+    () => undefined,
+    (error: unknown) => {
+      // A node serves watches without a leader too, from the state that it has.
+      if (!(error instanceof RaftError)) throw error;
+    },
+  );
 }
 
 /** Serves the watches of a node's groups from the locally applied state. */
@@ -174,8 +194,15 @@ export class WatchService {
       group.contact?.end();
       group.contact = undefined;
     };
-    const { electionTimeout } = host.group(id);
-    return { hub, hasLeader: contact.exists, electionTimeout, leave, reserve: (bytes) => this.#reserve(bytes) };
+    const running = host.group(id);
+    return {
+      hub,
+      hasLeader: contact.exists,
+      electionTimeout: running.electionTimeout,
+      leave,
+      barrier: () => awaitCommitted(running),
+      reserve: (bytes) => this.#reserve(bytes),
+    };
   }
 
   #watch(messages: AsyncIterable<Uint8Array>, { signal }: MethodContext): WatchStream {

@@ -179,7 +179,14 @@ describe("a stream of watches of etcd's API", () => {
     const joined: GroupStream[] = [];
     const join: WatchService['join'] = (_group, stream) => {
       joined.push(stream);
-      return { hub, hasLeader: true, electionTimeout: 1, leave: () => undefined, reserve: () => undefined };
+      return {
+        hub,
+        hasLeader: true,
+        electionTimeout: 1,
+        leave: () => undefined,
+        barrier: () => undefined,
+        reserve: () => undefined,
+      };
     };
     const open = watchStreams({ join } as WatchService, {} as Authenticator, (revision) => ({ revision }));
     const failures: string[] = [];

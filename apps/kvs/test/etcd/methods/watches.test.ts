@@ -48,6 +48,40 @@ describe("watches of etcd's API", () => {
     expect(free).to.equal(2_500);
   });
 
+  it('wait for a barrier that began after their request, and may be cancelled or forbidden meanwhile', async () => {
+    const store = Store.empty();
+    for (const key of ['a', 'b', 'c', 'd']) execute(store, put(key, '1'));
+    const received: proto.WatchResponse.$Properties[] = [];
+    const barriers: (() => void)[] = [];
+    let rights = { forbidden: '' };
+    const watches = new EtcdWatches(
+      {
+        hub: new WatchHub(() => store),
+        header: (revision) => ({ revision }),
+        admit: () => undefined,
+        permit: ({ from }) => expect(from).not.to.equal(rights.forbidden),
+        rights: () => rights,
+        barrier: () => new Promise((resolve) => void barriers.push(resolve)),
+        reserve: () => undefined,
+      },
+      { send: (one) => received.push(one) > 0, fail: (error) => expect.fail(String(error)) },
+    );
+    const afterBarrier = async (): Promise<string[]> => {
+      received.length = 0;
+      barriers.shift()?.();
+      for (let i = 0; i < 3; i++) await turn();
+      return received.map(({ watch_id, canceled }) => `${watch_id} ${canceled === true ? 'canceled' : 'events'}`);
+    };
+    for (const key of ['a', 'b', 'c', 'd'])
+      watches.receive({ create_request: { key: bytes(key), range_end: bytes(''), start_revision: 1 } });
+    expect(await afterBarrier()).to.deep.equal(['0 events']);
+    watches.receive({ cancel_request: { watch_id: 1 } });
+    rights = { forbidden: 'c' };
+    expect(await afterBarrier()).to.deep.equal(['2 canceled', '3 events']);
+    expect(barriers).to.have.lengthOf(0);
+    watches.end();
+  });
+
   it('can begin with the compacted revision, of which only the previous values are gone', async () => {
     const store = Store.empty();
     const hub = new WatchHub(() => store);

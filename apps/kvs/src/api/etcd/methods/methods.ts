@@ -354,7 +354,8 @@ function maintenanceMethods({ group, state, store, isFull, callers, defragment }
       async () => {
         const { revision, result } = await store().read(STATS, 'local');
         const { leader, term, commitIndex, appliedIndex, membership, id, failure } = group.status();
-        const size = result.bytes + result.historyBytes;
+        // etcd's file is never empty, and monitors take 0 for a missing size.
+        const size = Math.max(1, result.bytes + result.historyBytes);
         const alarm = isFull() ? `memberID:${numericIdOf(id)} alarm:NOSPACE ` : [];
         const errors = [leader === undefined ? 'etcdserver: no leader' : [], failure ?? [], alarm].flat();
         return {

@@ -44,11 +44,11 @@ class WatchHandler implements EtcdStreamHandler {
   ) {
     this.#call = call;
     this.#sink = sink;
-    const { hub, hasLeader, electionTimeout, leave, reserve } = service.join(DEFAULT_GROUP, this);
+    const { hub, hasLeader, electionTimeout, leave, barrier, reserve } = service.join(DEFAULT_GROUP, this);
     this.#leave = leave;
     this.#leaderTimeout = Math.max(0, LEADERLESS_TIMEOUTS * electionTimeout - GRACE_MS);
     const admit = (): void => call.requireRole('read');
-    this.#watches = new EtcdWatches({ ...deps, hub, admit, reserve }, this);
+    this.#watches = new EtcdWatches({ ...deps, hub, admit, barrier, reserve }, this);
     this.#progressTimer = setInterval(() => this.#watches.tick(), PROGRESS_INTERVAL_MS).unref();
     if (!hasLeader && call.needsLeader) this.fail(etcdError('noLeader'));
   }

@@ -43,6 +43,8 @@ export interface WatchDeps {
   readonly permit?: (bounds: Bounds) => void;
   /** Returns another object whenever the rights that `permit` checks have changed. */
   readonly rights?: () => object;
+  /** A promise while this node may lack a compaction that another one has acknowledged. */
+  readonly barrier?: () => Promise<void> | undefined;
   /**
    * Reserves memory for watches; negative bytes release it.
    * @throws {OverloadedError} if there is not enough. Nothing is reserved then.
@@ -61,6 +63,9 @@ export class EtcdWatches {
   /** Encoded events of watches that catch up, by watch id. They are sent within this turn of the event loop. */
   readonly #batches = new Map<Int64, Uint8Array[]>();
   #batchBytes = 0;
+  /** Watches with a start revision that wait for the next barrier. */
+  readonly #waiting = new Set<EtcdWatch>();
+  #hasBarrier = false;
   /** The rights under which all watches were checked last. */
   #rights: object | undefined;
   #isCheckDue = false;
@@ -116,9 +121,31 @@ export class EtcdWatches {
     }
     const id = watch_id === 0 ? this.#freeId() : watch_id;
     this.#send({ watch_id: id, created: true, header: this.#deps.header(hub.revision) });
-    const watch = new EtcdWatch(id, bytes, request, this.#output);
+    const watch = new EtcdWatch(id, bytes, bounds, request, this.#output);
     this.#watches.set(id, watch);
-    watch.begin(hub, { bounds, from: start_revision === 0 ? hub.revision + 1 : start_revision });
+    if (start_revision === 0) watch.begin(hub);
+    else {
+      this.#waiting.add(watch);
+      if (!this.#hasBarrier) this.#beginWaiting().catch((error: unknown) => this.fail(asEtcdError(error)));
+    }
+  }
+
+  /**
+   * A follower learns of a compaction later than its client does, and must not serve a start revision from before it.
+   * So such a watch begins after a barrier that began after its request. It misses nothing, as it reads the history.
+   */
+  async #beginWaiting(): Promise<void> {
+    this.#hasBarrier = true;
+    while (this.#waiting.size > 0) {
+      const watches = [...this.#waiting];
+      const barrier = this.#deps.barrier?.();
+      if (barrier !== undefined) {
+        await barrier;
+        if (!this.#hasEnded && this.#deps.rights?.() !== this.#rights) this.#checkRights();
+      }
+      for (const watch of watches) if (this.#waiting.delete(watch)) watch.begin(this.#deps.hub);
+    }
+    this.#hasBarrier = false;
   }
 
   #freeId(): number {
@@ -140,6 +167,7 @@ export class EtcdWatches {
     const watch = this.#watches.get(id);
     if (watch === undefined) return;
     this.#blocked.delete(watch);
+    this.#waiting.delete(watch);
     this.#watches.delete(id);
     this.#reserve(-watch.bytes);
   }
@@ -183,7 +211,7 @@ export class EtcdWatches {
     }
     for (const { id, bounds } of this.#watches.values())
       try {
-        if (bounds !== undefined) this.#deps.permit?.(bounds);
+        this.#deps.permit?.(bounds);
       } catch (error) {
         this.#cancel(id, cancelReason(asEtcdError(error)));
       }
@@ -297,6 +325,7 @@ export class EtcdWatches {
     clearTimeout(this.#progress);
     for (const watch of this.#watches.values()) watch.end();
     this.#watches.clear();
+    this.#waiting.clear();
     this.#blocked.clear();
     this.#reserve(-this.#reserved);
   }
@@ -317,6 +346,7 @@ class EtcdWatch implements WatchSink {
   readonly id: Int64;
   /** The approximate memory of the watch. */
   readonly bytes: number;
+  readonly bounds: Bounds;
   readonly encoding: EventEncoding;
   readonly isFragmented: boolean;
   /** 0: it began with the next change. */
@@ -331,12 +361,19 @@ class EtcdWatch implements WatchSink {
   #watch: Watch | undefined;
   #hasSentEvents = false;
 
-  constructor(id: Int64, bytes: number, request: proto.WatchCreateRequest.$Properties, output: WatchOutput) {
+  constructor(
+    id: Int64,
+    bytes: number,
+    bounds: Bounds,
+    request: proto.WatchCreateRequest.$Properties,
+    output: WatchOutput,
+  ) {
     const { prev_kv, fragment, progress_notify, start_revision } = scalars(request);
     const filters = request.filters ?? [];
     const [noPuts, noDeletions] = [filters.includes(FilterType.NOPUT), filters.includes(FilterType.NODELETE)];
     this.id = id;
     this.bytes = bytes;
+    this.bounds = bounds;
     this.#output = output;
     this.encoding = prev_kv ? EventEncoding.WITH_PREVIOUS : EventEncoding.BARE;
     this.isFragmented = fragment;
@@ -347,17 +384,14 @@ class EtcdWatch implements WatchSink {
   }
 
   /** Sends the remaining events of the compacted revision at once, and later events after this turn. */
-  begin(hub: WatchHub, { bounds, from }: Pick<Watch, 'bounds' | 'from'>): void {
-    const filter = { bounds, from, only: this.#only };
+  begin(hub: WatchHub): void {
+    const from = this.startRevision === 0 ? hub.revision + 1 : this.startRevision;
+    const filter = { bounds: this.bounds, from, only: this.#only };
     this.catchUpTo = hub.revision;
     const boundary = hub.boundary(filter);
     if (boundary !== undefined && boundary.changes.length > 0 && !this.#wantsNothing) this.#output.send(this, boundary);
     this.#hub = hub;
     this.#watch = hub.begin({ ...filter, from: boundary === undefined ? from : from + 1 }, this);
-  }
-
-  get bounds(): Bounds | undefined {
-    return this.#watch?.bounds;
   }
 
   /** All events up to this revision have been sent. */
