@@ -26,6 +26,7 @@ import { DIRECTORY } from '@lolraft/sharding';
 import { mayLackUnit, warnOnce } from '@lolraft/raft-core/internal';
 import type { KvsApp } from './machine/app.js';
 import { EarlyWarnings } from './early-warnings.js';
+import { explainEtcdDirectory, REFUSED_ETCD_FLAGS } from './etcd-counterparts.js';
 import type { Lessor } from './service/local-store.js';
 import { defaultQuotaBytes } from './machine/quota.js';
 import { quotaReport } from './service/quota-report.js';
@@ -241,6 +242,8 @@ export const KVS: NodeApp<KvsSettings> = {
     { flag: '--listen-client-urls <url>', key: 'etcdListen' },
     { flag: '--quota-backend-bytes <bytes>', key: 'quotaBytes' },
   ],
+  refusedFlags: REFUSED_ETCD_FLAGS,
+  explainDirectory: explainEtcdDirectory,
   check: (input) => ({
     maxValueBytes: integer(input, 'maxValueBytes', DEFAULT_MAX_VALUE_BYTES, MAX_VALUE_BYTES),
     quotaBytes: integer(input, 'quotaBytes', defaultQuotaBytes(), Number.MAX_SAFE_INTEGER),

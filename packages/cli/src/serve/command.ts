@@ -53,6 +53,10 @@ export function serveCommand<Own extends object>(app: NodeApp<Own>): Command {
   for (const setting of settingsOf(app))
     command.addOption(fromEnvironment(optionOf(setting), environmentName(app.variables, setting)));
   for (const alias of app.aliases ?? []) command.addOption(new AliasOption(alias));
+  for (const [flag, advice] of app.refusedFlags ?? []) {
+    const option = new Option(`${flag} [value]`).hideHelp();
+    command.addOption(option).on(`option:${option.name()}`, () => command.error(`error: ${flag} ${advice}`));
+  }
   command.addOption(
     fromEnvironment(
       new Option('--config <file>', 'JSON file with settings'),

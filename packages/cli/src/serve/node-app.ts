@@ -19,6 +19,10 @@ export interface NodeApp<Own extends object = object> {
   readonly settings: readonly Setting<keyof Own & string>[];
   /** Other flags for settings: of this app, or of every app. */
   readonly aliases?: readonly SettingAlias<keyof (Settings & Own) & string>[];
+  /** @internal Flags of another product that are refused, each with what to do instead. */
+  readonly refusedFlags?: ReadonlyMap<string, string>;
+  /** @internal What to do with a data directory that holds no store, if it is one of another product. */
+  explainDirectory?(directory: string): string | undefined;
   /**
    * Checks the app's own settings, and fills in defaults.
    * @throws {InvalidArgumentError} that names the setting.

@@ -15,6 +15,7 @@ import {
   type RaftHost,
   RemovedError,
   type SnapshotStore,
+  StorageFormatError,
 } from '@lolraft/raft-core';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { parseListen, type TlsOptions } from '@lolraft/transport-kit';
@@ -63,7 +64,10 @@ export async function serve<Own extends object>(
   const archive = checkLocations(initialSettings, warn);
   const clients = new AnyClientTransport(security.tls);
   security.onTls((tls) => clients.reload(tls));
-  const opened = await openResources(initialSettings, security, log);
+  const opened = await openResources(initialSettings, security, log).catch((error: unknown) => {
+    const advice = error instanceof StorageFormatError ? app.explainDirectory?.(initialSettings.dataDir) : undefined;
+    throw advice === undefined ? error : new StorageFormatError(advice, error);
+  });
   let settings: Settings & Own = initializesItself(archive, file)
     ? { ...initialSettings, bootstrap: 'manual' }
     : initialSettings;

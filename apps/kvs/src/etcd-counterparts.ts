@@ -1,0 +1,48 @@
+// What to do instead, for the flags and directories of etcd that kvs refuses.
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+
+/** The table in docs/reference/etcd.md has the same rows. */
+const COUNTERPARTS: readonly (readonly [flags: readonly string[], advice: string])[] = [
+  [['--advertise-client-urls'], 'use --etcd-members, which lists all members'],
+  [['--listen-peer-urls'], 'use --listen, with one host and port'],
+  [['--listen-metrics-urls'], 'use --http-listen'],
+  [['--listen-client-http-urls'], 'use --etcd-listen, which serves both gRPC and JSON'],
+  [['--election-timeout'], 'use --election-timeout-min and --election-timeout-max'],
+  [['--snapshot-count'], 'use --snapshot-entries'],
+  [['--snapshot-catchup-entries'], 'use --snapshot-trailing'],
+  [['--max-snapshots'], 'use --snapshot-keep'],
+  [['--max-request-bytes'], 'use --max-value-bytes, which limits each value'],
+  [
+    ['--auto-compaction-retention', '--auto-compaction-mode'],
+    'use --history-time with a unit, such as 1h, or "kvs history" for a number of revisions',
+  ],
+  [['--config-file'], 'use --config, with a JSON file'],
+  [
+    ['--discovery', '--discovery-srv', '--discovery-token', '--discovery-endpoints'],
+    'use --members, or --join for a new node',
+  ],
+  [['--force-new-cluster'], 'run "raftctl recover"'],
+  [['--wal-dir', '--max-wals'], 'remove it: the log is in --data-dir, and snapshots compact it'],
+  [['--logger', '--log-outputs', '--log-format'], 'remove it: the log is JSON, on standard output'],
+  [['--debug'], 'use --log-level debug'],
+  [['--metrics'], 'remove it: --http-listen serves all metrics'],
+  [['--pre-vote', '--strict-reconfig-check', '--enable-grpc-gateway'], 'remove it: this is always on'],
+  [['--max-txn-ops', '--auth-token', '--auth-token-ttl', '--bcrypt-cost'], 'remove it: this cannot be set'],
+  [['--enable-v2', '--enable-pprof', '--proxy'], 'remove it: kvs lacks this feature'],
+];
+
+export const REFUSED_ETCD_FLAGS: ReadonlyMap<string, string> = new Map(
+  COUNTERPARTS.flatMap(([flags, advice]) => flags.map((flag) => [flag, `is a flag of etcd; ${advice}`] as const)),
+);
+
+/** Undefined unless this is a data directory of etcd, or its folder `member`. */
+export function explainEtcdDirectory(directory: string): string | undefined {
+  const database = ['member/snap/db', 'snap/db'].map((each) => path.resolve(directory, each)).find(existsSync);
+  if (database === undefined) return undefined;
+  return (
+    `${directory} is a data directory of etcd. To import its data, start each member with an empty --data-dir and ` +
+    `--bootstrap manual, and run "raftctl init --from FILE". FILE is from "etcdctl snapshot save", or is ` +
+    `${database} once etcd has stopped`
+  );
+}
