@@ -67,6 +67,8 @@ export interface Identity {
   readonly initialMembers?: readonly NodeId[] | undefined;
   /** See `RaftApp.commandAfterRestore`. */
   readonly commandAfterRestore?: ((term: number) => RestoreCommand) | undefined;
+  /** Whether that command depends on the app's state: see `RaftApp.previewLog`. */
+  readonly restoreNeedsState?: boolean | undefined;
   /** The date for a removal of this member: see `Clock.date`. Default: 0. */
   readonly date?: (removed: NodeId) => number;
   /** See `HostOptions.autoRenew`. */

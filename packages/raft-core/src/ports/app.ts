@@ -1,4 +1,5 @@
 import type { AccessRole } from '../model/access.js';
+import type { EntryBatch } from '../model/entry-batch.js';
 import type { AppVersions } from '../model/service.js';
 import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app-data.js';
 import type { AppHost } from './app-host.js';
@@ -178,6 +179,12 @@ export interface RaftApp {
    * @param term The term of that leader.
    */
   commandAfterRestore?(term?: number): RestoreCommand;
+
+  /**
+   * @internal For an app whose `commandAfterRestore` depends on its state. It gets the stored log when the group
+   * starts, committed or not. While that command is due, the node campaigns only once its snapshot is installed.
+   */
+  previewLog?(entries: EntryBatch): void;
 
   /** Called once when the group starts on this node, after the first `install` has begun. For background work. */
   attachToHost?(host: AppHost): void;

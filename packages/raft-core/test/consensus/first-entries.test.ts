@@ -7,12 +7,12 @@ const IDS = ['a', 'b', 'c'];
 const commandAfterRestore = () => ({ payload: command('R').payload, clusterVersion: 2 });
 
 /** Starts all nodes again as `raftctl recover` and a restore leave them. */
-function restore(net: Net): void {
+function restore(net: Net, how?: 'loading'): void {
   for (const [id, node] of net.nodes) {
     net.crash(id);
     node.hardState = { term: node.hardState.term + RESTORE_TERM_GAP, votedFor: undefined };
   }
-  for (const id of net.nodes.keys()) net.restart(id);
+  for (const id of net.nodes.keys()) net.restart(id, how);
 }
 
 function used(options: NetOptions = { commandAfterRestore }): Net {
@@ -59,6 +59,28 @@ describe("the app's command after a restore", () => {
     }
     for (const id of IDS) net.restart(id);
     expect(net.elect('b').log).to.equal('c-xcR-');
+  });
+
+  it('waits for the state of its leader, if it depends on that', () => {
+    for (const restoreNeedsState of [true, false]) {
+      const net = used({ commandAfterRestore, restoreNeedsState });
+      for (const id of IDS) net.record(id);
+      restore(net, 'loading');
+      net.advance(5_000);
+      expect(net.leaders()).to.have.lengthOf(restoreNeedsState ? 0 : 1);
+      net.step('b', { type: 'snapshotInstalled', now: net.now });
+      net.advance(5_000);
+      expect(net.leaders().map(({ id }) => id)).to.deep.equal(['b']);
+    }
+  });
+
+  it('delays no election of a group that has it already', () => {
+    const net = used({ commandAfterRestore, restoreNeedsState: true });
+    for (const id of IDS) net.record(id);
+    for (const id of IDS) net.crash(id);
+    for (const id of IDS) net.restart(id, 'loading');
+    net.advance(5_000);
+    expect(net.leaders()).to.have.lengthOf(1);
   });
 
   it('leaves the log and the version alone if the app has none', () => {

@@ -33,6 +33,7 @@ export interface NetOptions {
   /** Whether the nodes know their initial members, as the groups in the options of a host do. */
   readonly knowsInitialMembers?: boolean;
   readonly commandAfterRestore?: RaftApp['commandAfterRestore'];
+  readonly restoreNeedsState?: boolean | undefined;
 }
 
 const BASE: Partial<ConsensusOptions> = { heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 2000 };
@@ -155,7 +156,7 @@ export class Net {
   readonly #options: ConsensusOptions;
   readonly #own: NonNullable<NetOptions['own']>;
   readonly #initialConfiguration: Configuration;
-  readonly #commandAfterRestore: RaftApp['commandAfterRestore'];
+  readonly #restore: Pick<NetOptions, 'commandAfterRestore' | 'restoreNeedsState'>;
   readonly #initialMembers: NodeId[] | undefined;
   #seed: number;
   /** Called for every message as it is sent. */
@@ -165,7 +166,7 @@ export class Net {
 
   constructor(ids: readonly string[], input: NetOptions = {}) {
     this.#options = consensusOptions({ ...BASE, rest: input.rests === true, ...input.options });
-    this.#commandAfterRestore = input.commandAfterRestore;
+    this.#restore = { commandAfterRestore: input.commandAfterRestore, restoreNeedsState: input.restoreNeedsState };
     this.#own = input.own ?? {};
     this.#seed = input.seed ?? 1;
     this.#initialMembers = input.knowsInitialMembers === true ? ids.map(nodeId) : undefined;
@@ -192,7 +193,7 @@ export class Net {
     remembered: { commitIndex?: number; notes?: Notes } = {},
   ): Consensus {
     return new Consensus(
-      { node: id, store, build, initialMembers: this.#initialMembers, commandAfterRestore: this.#commandAfterRestore },
+      { node: id, store, build, initialMembers: this.#initialMembers, ...this.#restore },
       { hardState, snapshot, base, ...remembered },
       consensusOptions(this.#own[id], this.#options),
       this.#seed++,

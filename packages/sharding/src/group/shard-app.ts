@@ -95,6 +95,7 @@ export class ShardApp implements RaftApp {
       prepareHandover: 'forward',
       attachToHost: 'forward',
       commandAfterRestore: 'forward',
+      previewLog: 'forward',
       describeCode: 'forward',
       versionsInUse: 'forward',
       prepareErasure: 'forward',

@@ -21,6 +21,7 @@ import { hasRecord, mayVoteFor } from '../identity/bootstrap.js';
 import { becomeLeader, countOwnLeadership, leaveLeadership } from '../leadership.js';
 import { countLeaderContact, countLeadership, countRest } from '../log/log-time.js';
 import { armElection, armRetry, electionDeadline, shortenElectionTimer, wake } from './election-timer.js';
+import { awaitsRestoredState } from './first-entries.js';
 import { isImpostor, ownSeat, peerSeat } from '../identity/seats.js';
 import { isVoter, tally } from '../quorum.js';
 import { comesFirst, isLeaderless, scheduleStartupElection, recordLeaderlessPeer } from './restart.js';
@@ -111,6 +112,10 @@ export function onElectionTimeout(s: ConsensusState): void {
   if (s.diskFull || s.now >= s.diskStallsAt(s.options.electionTimeoutMin)) {
     armRetry(s);
     forgetLeader(s);
+    return;
+  }
+  if (awaitsRestoredState(s)) {
+    armRetry(s);
     return;
   }
   if (late) extendListening(s);

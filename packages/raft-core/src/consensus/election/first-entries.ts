@@ -27,6 +27,11 @@ export function firstEntries(s: ConsensusState): Proposal[] {
   return configuration === undefined ? entries : [configurationEntry(configuration), ...entries];
 }
 
+/** Whether this node, as leader, would ask its app for a command that depends on a state which is still loading. */
+export function awaitsRestoredState(s: ConsensusState): boolean {
+  return s.loading && s.identity.restoreNeedsState === true && isAfterRestore(s);
+}
+
 /** Whether the log has nothing of the new cluster, or only the configuration of a leader that got no further. */
 function isAfterRestore({ log, term, configurations }: ConsensusState): boolean {
   if (term - log.lastTerm >= RESTORE_TERM_GAP) return true;

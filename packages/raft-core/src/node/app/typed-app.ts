@@ -68,6 +68,7 @@ export const TYPED_APP_RULES = {
   runCalls: 'unsupported',
   entryEvaluator: 'unsupported',
   commandAfterRestore: 'unsupported',
+  previewLog: 'unsupported',
   attachToHost: 'unsupported',
   prepareHandover: 'unsupported',
   describeCode: 'unsupported',

@@ -395,6 +395,7 @@ export class HostGroups {
         precedence: precedenceOf(id),
         initialMembers,
         commandAfterRestore,
+        restoreNeedsState: options.app.previewLog !== undefined,
         date: this.#removalDates.of,
         autoRenew: this.#deps.options.autoRenew,
       },
@@ -405,7 +406,10 @@ export class HostGroups {
       () => {
         this.#throwIfCancelled(call);
       },
-      (batch) => checks.add(batch),
+      (batch) => {
+        checks.add(batch);
+        options.app.previewLog?.(batch);
+      },
     );
     this.#throwIfCancelled(call);
     return new GroupDriver(id, this.#deps.services, options, consensus, checks);
