@@ -42,6 +42,8 @@ export interface KvsSettings {
   readonly quotaBytes: number;
   /** How long this node, as leader, keeps history (milliseconds). Default: no compaction by age. */
   readonly historyTime?: number | undefined;
+  /** See `KvsAppOptions.longRevisions`. Default: no. */
+  readonly longRevisions?: boolean | undefined;
   /** Whether the HTTP server of the node serves keys too. Default: no. */
   readonly httpApi?: boolean;
   /** The HTTP URLs of the members, by which a follower reaches the leader. */
@@ -189,6 +191,13 @@ export const KVS: NodeApp<KvsSettings> = {
         'a new store keeps its last 1,000,000 revisions)',
     },
     {
+      key: 'longRevisions',
+      flag: '--long-revisions <true|false>',
+      description:
+        'after a restore or recovery, continue at revisions of 16 digits, as the lost cluster may have had ' +
+        '(default: only if the data or the archive has them)',
+    },
+    {
       key: 'httpApi',
       flag: '--http-api <true|false>',
       description: 'serve keys as JSON at --http-listen too, with the rights of --access-file (default: false)',
@@ -248,6 +257,7 @@ export const KVS: NodeApp<KvsSettings> = {
     maxValueBytes: integer(input, 'maxValueBytes', DEFAULT_MAX_VALUE_BYTES, MAX_VALUE_BYTES),
     quotaBytes: integer(input, 'quotaBytes', defaultQuotaBytes(), Number.MAX_SAFE_INTEGER),
     historyTime: historyTimeOf(input),
+    longRevisions: choice(input, 'longRevisions', 'false', ['true', 'false']) === 'true',
     httpApi: httpApiOf(input),
     httpMembers: httpMembersOf(input),
     etcdListen: etcdListenOf(input),
@@ -259,6 +269,12 @@ export const KVS: NodeApp<KvsSettings> = {
   }),
   directory: ({ shards }) => (shards === undefined ? undefined : DIRECTORY),
   backup: KVS_BACKUP,
+  async backupToRestore({ longRevisions, shards }, search, warn) {
+    const { hasLongRevisions, withLongRevisions } = await import('./service/long-revisions.js');
+    // Shards get long revisions in any case.
+    const isLong = shards === undefined && (longRevisions === true || (await hasLongRevisions(search, warn)));
+    return isLong ? withLongRevisions(KVS_BACKUP) : KVS_BACKUP;
+  },
   async compose(settings) {
     if (settings.shards !== undefined) {
       const { composeSharded } = await import('./shards/sharded-node.js');
@@ -266,7 +282,7 @@ export const KVS: NodeApp<KvsSettings> = {
         restoreSource(settings, KVS_BACKUP, warn, true),
       );
     }
-    const { maxValueBytes, quotaBytes, historyTime, groups } = settings;
+    const { maxValueBytes, quotaBytes, historyTime, longRevisions, groups } = settings;
     const { httpApi, httpMembers = NO_URLS, etcdListen, etcdMembers = NO_URLS } = settings;
     const [{ KvsApp: App }, { KvsService }, { WatchService }, { NodeMemory }, { Readiness }] = await Promise.all([
       import('./machine/app.js'),
@@ -286,7 +302,7 @@ export const KVS: NodeApp<KvsSettings> = {
     const maintenance = new NodeMaintenance(warnings.warn);
     const newApp = (id: GroupId): KvsApp => {
       const onWarning = (text: string): void => warnings.warn(groups.length === 1 ? text : `group ${id}: ${text}`);
-      const options = { maxValueBytes, quotaBytes: quota, onWarning, whenReady: () => whenReady(id) };
+      const options = { maxValueBytes, quotaBytes: quota, longRevisions, onWarning, whenReady: () => whenReady(id) };
       const app: KvsApp = new App({ ...options, folder: folders.of(id), ...watches.add(id, () => app.store) });
       maintenance.add(id, app);
       return app;

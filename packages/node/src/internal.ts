@@ -16,6 +16,7 @@ export {
 } from './archive/parts.js';
 export { type ReplayApp, replayBundle } from './archive/replay.js';
 export { type Bundle, openBundle } from './archive/bundle.js';
+export type { SearchArchives } from './backup/restore-files.js';
 export { findRestorePoint } from './archive/restore-point.js';
 export { listHistories } from './archive/choose-history.js';
 export { type History, historyText } from './archive/histories.js';

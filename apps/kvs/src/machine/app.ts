@@ -15,6 +15,8 @@ import {
   type AppliedCommand,
   ClosedError,
   encodeError,
+  type EntryBatch,
+  EntryKind,
   type ValidationInfo,
   InvalidArgumentError,
   type RaftApp,
@@ -34,7 +36,7 @@ import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/com
 import { findFault } from './state/check.js';
 import { checkComparedValues } from './state/compare.js';
 import { checkReturnedKeys } from './state/large-deletes.js';
-import { firstNewRevision, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
+import { firstNewRevision, LONG_REVISIONS, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
 import { STATS_QUERY } from './state/stats-query.js';
 import { Store } from './state/store.js';
 import { bytesReadBy } from './state/transaction.js';
@@ -69,6 +71,11 @@ export interface KvsAppOptions {
    * log are always applied.
    */
   readonly quotaBytes?: number;
+  /**
+   * Whether this node, as the first leader after a restore or recovery, continues the revisions at the time in
+   * microseconds. Default: only if the store has reached 10^14.
+   */
+  readonly longRevisions?: boolean | undefined;
   /** The bytes of the same quota that other stores on this node use. Default: 0. */
   readonly othersBytes?: () => number;
   /** Called when four fifths of the quota are used, and when the store is full. Default: `process.emitWarning`. */
@@ -105,6 +112,7 @@ export interface KvsAppNode {
 const KVS_APP_OPTIONS = {
   maxValueBytes: true,
   quotaBytes: true,
+  longRevisions: true,
   othersBytes: true,
   onWarning: true,
   onChange: true,
@@ -136,6 +144,9 @@ export class KvsApp implements RaftApp {
   readonly #onCompaction: () => void;
   readonly #whenReady: KvsAppOptions['whenReady'];
   readonly #own = new WeakSet<Uint8Array>();
+  /** Set by the option, or by the stored log, which may not be applied yet when the node is elected. */
+  #needsLongRevisions: boolean;
+  #hasState = false;
   #store = Store.empty();
   #node: KvsAppNode | undefined;
 
@@ -156,6 +167,7 @@ export class KvsApp implements RaftApp {
     this.#onChange = options.onChange ?? (() => undefined);
     this.#onCompaction = options.onCompaction ?? (() => undefined);
     this.#whenReady = options.whenReady;
+    this.#needsLongRevisions = options.longRevisions ?? false;
     this.durableState =
       options.folder &&
       new StateFiles(new SegmentFolder(options.folder), {
@@ -225,7 +237,15 @@ export class KvsApp implements RaftApp {
 
   /** Clients may have seen revisions that were lost, so the store continues above all of them. */
   commandAfterRestore(): RestoreCommand {
-    return newRevisionsCommand(Date.now());
+    const isShort = this.#hasState && !this.#needsLongRevisions && this.#store.revision < LONG_REVISIONS;
+    return newRevisionsCommand(Date.now(), isShort ? 'short' : 'long');
+  }
+
+  /** @internal */
+  previewLog(entries: EntryBatch): void {
+    for (let index = entries.firstIndex; index <= entries.lastIndex && !this.#needsLongRevisions; index++)
+      if (entries.kind(index) === EntryKind.Command)
+        this.#needsLongRevisions = (readNewRevisions(entries.payload(index)) ?? 0) >= LONG_REVISIONS;
   }
 
   /** @throws {UnknownEntryError} if this build cannot decode a command: skipping it would make replicas diverge. */
@@ -351,6 +371,7 @@ export class KvsApp implements RaftApp {
   }
 
   #replace(store: Store): void {
+    this.#hasState = true;
     this.#store = store;
     this.changed();
     this.#node?.leases.replaced();

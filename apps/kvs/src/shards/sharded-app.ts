@@ -41,7 +41,8 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
   #hasWideBoundary = false;
 
   constructor({ onServing, knowsMap = () => true, ...options }: ShardedKvsAppOptions) {
-    super(options);
+    // See rule 5 in `new-revisions.ts`.
+    super({ ...options, longRevisions: true });
     this.#onServing = onServing;
     this.#knowsMap = knowsMap;
   }

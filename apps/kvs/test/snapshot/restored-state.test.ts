@@ -1,11 +1,12 @@
-import { RaftError } from '@lolraft/raft-core';
+import { EntryBatch, EntryKind, RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/machine/app.js';
 import { KVS_BACKUP } from '../../src/node-app.js';
 import { runQuery, execute } from '../../src/machine/state/machine.js';
-import { newRevisionsCommand } from '../../src/machine/state/new-revisions.js';
+import { firstNewRevision, newRevisionsCommand, readNewRevisions } from '../../src/machine/state/new-revisions.js';
 import type { Store } from '../../src/machine/state/store.js';
+import { ShardedKvsApp } from '../../src/shards/sharded-app.js';
 import { code, compact, listing, put, range, txn, when } from '../support/requests.js';
 import { inPieces, stateBytes, stateOf, storeAfter } from '../support/states.js';
 
@@ -17,11 +18,11 @@ async function restored(bytes: Uint8Array): Promise<Buffer> {
 }
 
 /** The store of a cluster whose first leader was elected at `now`. */
-async function begun(backup: Uint8Array, now: number): Promise<Store> {
+async function begun(backup: Uint8Array, now: number, length: 'short' | 'long' = 'long'): Promise<Store> {
   const app = new KvsApp();
   const state = await restored(backup);
   await app.install({ index: 1, term: 1, time: 0, read: () => inPieces(state) });
-  app.apply([{ index: 2, term: 2, time: 0, payload: newRevisionsCommand(now).payload }]);
+  app.apply([{ index: 2, term: 2, time: 0, payload: newRevisionsCommand(now, length).payload }]);
   return app.store;
 }
 
@@ -34,7 +35,7 @@ describe('a cluster that is bootstrapped from a backup', () => {
     // A write after the backup, which a client may have read.
     execute(old, put('a', '2'));
     const { revision } = old;
-    const store = await begun(backup, NOW);
+    const store = await begun(backup, NOW, 'short');
     expect(listing(runQuery(store, range('a', 'c')))).to.deep.equal(['a=1@2', 'b=1@3']);
     execute(store, put('a', 'other'));
     expect(store.revision).to.be.above(2 ** 40);
@@ -90,7 +91,7 @@ describe('a cluster that is bootstrapped from a backup', () => {
   });
 
   it('does not let a client advance the revision', () => {
-    const { payload, clusterVersion } = newRevisionsCommand(NOW);
+    const { payload, clusterVersion } = newRevisionsCommand(NOW, 'short');
     expect(() => new KvsApp().validate(payload, { clusterVersion })).to.throw(RaftError);
   });
 
@@ -102,5 +103,53 @@ describe('a cluster that is bootstrapped from a backup', () => {
     expect([store.newestToken('lock'), store.retention]).to.deep.equal([7, { revisions: 5, bytes: 1000 }]);
     expect([store.size, store.bytes, store.history.size]).to.deep.equal([2, old.bytes, 0]);
     expect(await restored(stateBytes(old)), 'the same on each initial member').to.deep.equal(once);
+  });
+});
+
+describe('the length of new revisions', () => {
+  const numberAt = (now: number): number => readNewRevisions(newRevisionsCommand(now, 'short').payload) ?? NaN;
+  const digitsOf = (app: KvsApp): number => String(readNewRevisions(app.commandAfterRestore().payload)).length;
+
+  async function installed(revision: number, app = new KvsApp()): Promise<KvsApp> {
+    const state = stateBytes(storeAfter([put('a', '1')]).movedTo(revision));
+    await app.install({ index: 1, term: 1, time: 0, read: () => inPieces(state) });
+    return app;
+  }
+
+  it('is at most 14 digits at any date, and allows for 35,000 writes a second', () => {
+    expect(numberAt(NOW + 1_000) - numberAt(NOW)).to.equal(35_000);
+    expect(numberAt(Date.UTC(2112, 0)) - numberAt(Date.UTC(2111, 11, 31))).to.equal(35_000 * 86_400);
+    expect([numberAt(0), numberAt(Date.UTC(9999, 0))]).to.deep.equal([4e12, 98_983_840_000_000]);
+  });
+
+  it('is short below 10^14, and long from there on', async () => {
+    expect(digitsOf(await installed(1e14 - 1))).to.be.at.most(14);
+    expect(digitsOf(await installed(1e14))).to.equal(16);
+  });
+
+  it('is long by the option, with shards, and at a leader without its state', async () => {
+    expect(digitsOf(await installed(2, new KvsApp({ longRevisions: true })))).to.equal(16);
+    expect(digitsOf(await installed(2, new ShardedKvsApp({ onServing: () => undefined })))).to.equal(16);
+    expect(digitsOf(new KvsApp())).to.equal(16);
+  });
+
+  it('is long if an entry that is not applied yet makes it so', async () => {
+    const app = await installed(2);
+    const preview = (...lengths: ('short' | 'long')[]): void => {
+      const command = { kind: EntryKind.Command, session: 0, sequence: 0 };
+      const entries = lengths.map((length) => ({ ...command, payload: newRevisionsCommand(NOW, length).payload }));
+      app.previewLog(EntryBatch.pack(2, 2, 0, entries));
+    };
+    preview('short');
+    expect(digitsOf(app)).to.be.at.most(14);
+    preview('long', 'short');
+    expect(digitsOf(app)).to.equal(16);
+  });
+
+  it('does not change how a command is applied, which released builds share', () => {
+    expect(Buffer.from(newRevisionsCommand(NOW, 'long').payload).toString('hex')).to.equal('01002034d2f6630600');
+    expect(firstNewRevision(25, 1_798_884_283_456_000)).to.equal(1_798_884_283_456_000);
+    expect(firstNewRevision(25, 5e12)).to.equal(5e12);
+    expect(firstNewRevision(1.8e15, 5e12)).to.equal(1_801_701_465_116_672);
   });
 });

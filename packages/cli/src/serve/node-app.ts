@@ -1,5 +1,5 @@
 import type { HttpRequest, HttpResponse, Route } from '@lolraft/node';
-import type { AppParts } from '@lolraft/node/internal';
+import type { AppParts, SearchArchives } from '@lolraft/node/internal';
 import type { AccessRole, MaybePromise, RaftError, RaftHost } from '@lolraft/raft-core';
 import type { ClientMemory, TlsOptions } from '@lolraft/transport-kit';
 import type { AppBackup } from '../backup/app-backup.js';
@@ -36,6 +36,8 @@ export interface NodeApp<Own extends object = object> {
   directory?(own: Own): string | undefined;
   /** How backups hold the state. Without it, `--restore` takes the state as it is. */
   readonly backup?: AppBackup;
+  /** @internal Replaces `backup` for one restore, if the first state also depends on the settings or the archive. */
+  backupToRestore?(own: Own, search: SearchArchives, warn: (text: string) => void): Promise<AppBackup>;
   /**
    * Makes the app's parts of this node, without starting them. Import the app's code here, so that commands that run no
    * node do not load it. The restore of an archive first calls it with a temporary `dataDir`, and replays the log in

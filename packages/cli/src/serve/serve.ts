@@ -93,17 +93,22 @@ export async function serve<Own extends object>(
       openBucket: (options) => openBucket({ ...options, client: { ...s3Client(settings), ...options.client } }),
       openApp: hasShards ? undefined : (folder) => openReplayApp(app, settings, folder),
       hasFixedIndex: restoreIndex !== undefined,
-      openSent(sent, warnClient) {
+      async openSent(sent, warnClient, search) {
         madeFile = sent;
-        return verifiedSource(sent, { backup: app.backup, restoreIndex, hasShards, warn: warnClient });
+        const backup = (await app.backupToRestore?.(settings, search, warnClient)) ?? app.backup;
+        return await verifiedSource(sent, { backup, restoreIndex, hasShards, warn: warnClient });
       },
-      async open(stored, fetch) {
+      async open(stored, fetch, search) {
         const warning = ignoredRestore(settings, stored);
         if (warning !== undefined) warn(warning);
         const source = restoreOptionOf(settings);
         const isNew = stored.groups.length + (stored.removed?.length ?? 0) === 0 && settings.join === undefined;
-        if (source !== undefined && isNew) madeFile = await fetch(source);
-        return restoreSource({ ...settings, restore: madeFile ?? file }, app.backup, warn, hasShards);
+        let { backup } = app;
+        if (source !== undefined && isNew) {
+          madeFile = await fetch(source);
+          backup = (await app.backupToRestore?.(settings, search, warn)) ?? backup;
+        }
+        return restoreSource({ ...settings, restore: madeFile ?? file }, backup, warn, hasShards);
       },
     },
     archive,

@@ -12,6 +12,7 @@ import {
 import { durationText, sizeText } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
+import { searchNewestStates, type StateSearch, type StateTest } from '../archive/newest-states.js';
 import { checkRestore, type RestoreOptions, type RestoreTarget } from '../archive/options.js';
 import { type ReplayApp, replayBundle } from '../archive/replay.js';
 import { findRestorePoint, type RestorePoint, type SearchOptions } from '../archive/restore-point.js';
@@ -35,11 +36,16 @@ export interface RestoreFilesOptions extends Pick<SearchOptions, 'dateOf' | 'lab
   /** Undefined if the node has no data directory. */
   readonly dataDirectory: string | undefined;
   readonly openBucket: OpenBucket;
+  /** That of the node's continuous backup. */
+  readonly archive?: Archive | undefined;
   /** An app for a replay, which may keep files in `folder`. Undefined with shards. */
   readonly openApp: ((folder: string) => MaybePromise<ReplayApp>) | undefined;
   /** For the backup that was last verified. Undefined if the code uses its state as it is. */
   readonly restorePlan?: (() => RestorePlan | undefined) | undefined;
 }
+
+/** Searches the archive that is restored, and that of the node. Call it once the backup is fetched or stored. */
+export type SearchArchives = (test: StateTest) => Promise<StateSearch>;
 
 /** Turns what a node is to restore into the file of a backup, and logs the progress until `clear`. */
 export class RestoreFiles {
@@ -50,6 +56,8 @@ export class RestoreFiles {
   /** The last result of `fetch` or `store`. */
   #file: string | undefined;
   #request: RestoreRequest | undefined;
+  /** The archive that `fetch` has read. */
+  #source: RestoreOptions['from'] | undefined;
   #step = '';
   #timer: NodeJS.Timeout | undefined;
 
@@ -72,6 +80,7 @@ export class RestoreFiles {
     if (typeof target.from === 'string' && !isArchive(target.from, 'restore'))
       throw new InvalidArgumentError(`restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX`);
     using opened = await openArchive(target.from, this.#options.openBucket);
+    this.#source = target.from;
     const isLatest = (target.at ?? target.before) === undefined;
     const advice = isLatest ? '. If that cluster still runs, give all members one date, or their states differ' : '';
     return await this.store(this.read(await this.find(opened.archive, target), target, advice), this.warn);
@@ -146,6 +155,14 @@ export class RestoreFiles {
     };
   }
 
+  readonly searchArchives: SearchArchives = async (test) => {
+    const { archive, label, openBucket } = this.#options;
+    using source = this.#source === undefined ? undefined : await openArchive(this.#source, openBucket);
+    const archives = [source?.archive, archive?.location === source?.archive.location ? undefined : archive];
+    const opened = archives.filter((each) => each !== undefined);
+    return await searchNewestStates(opened, { label, history: this.#request?.history }, test, this.#signal);
+  };
+
   readonly warn = (text: string): void => this.#log.warn({}, text);
 
   readonly progress = (text: string): void => {
@@ -166,7 +183,7 @@ export class RestoreFiles {
 
   clear(): Promise<void> {
     this.pause();
-    this.#file = this.#request = undefined;
+    this.#file = this.#request = this.#source = undefined;
     return rm(this.folder, { recursive: true, force: true });
   }
 }

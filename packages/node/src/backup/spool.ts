@@ -1,10 +1,10 @@
 import { type RestoreSource, StorageFullError } from '@lolraft/raft-core';
 import { type BackupSpool, RESTORE_LABEL } from '@lolraft/raft-core/internal';
 import { isDiskFull } from '@lolraft/storage-kit';
-import type { RestoreFiles } from './restore-files.js';
+import type { RestoreFiles, SearchArchives } from './restore-files.js';
 
 /** Verifies a backup that a client has sent. @throws if the app cannot start from it. */
-export type OpenSent = (file: string, warn: (text: string) => void) => Promise<RestoreSource>;
+export type OpenSent = (file: string, warn: (text: string) => void, search: SearchArchives) => Promise<RestoreSource>;
 
 /** Keeps a backup that a client sends in a file, from which the node restores as from any other. */
 export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool {
@@ -16,7 +16,7 @@ export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool 
         text.slice(text.startsWith(RESTORE_LABEL) ? RESTORE_LABEL.length : 0).replaceAll(file, 'the file');
       try {
         file = await files.store(bytes, warn);
-        const source = await openSent(file, (text) => warn(renamed(text)));
+        const source = await openSent(file, (text) => warn(renamed(text)), files.searchArchives);
         files.checkMigration(warn);
         return source;
       } catch (error) {

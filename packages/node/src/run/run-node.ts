@@ -19,7 +19,7 @@ import { Archiver } from '../archive/archiver.js';
 import { openArchive } from '../archive/location.js';
 import type { CheckedBackup, RestoreOptions } from '../archive/options.js';
 import { renumber } from '../backup/renumber.js';
-import { RestoreFiles, type RestoreFilesOptions } from '../backup/restore-files.js';
+import { RestoreFiles, type RestoreFilesOptions, type SearchArchives } from '../backup/restore-files.js';
 import { fileSpool, type OpenSent } from '../backup/spool.js';
 import { type ClusterRule, findMembership, logWaiting, type Membership } from '../cluster/membership.js';
 import { identityService } from '@lolraft/raft-client/client/internal';
@@ -72,6 +72,7 @@ export interface RunOptions {
     open(
       stored: StoredState,
       fetch: (source: string | RestoreOptions) => Promise<string>,
+      search: SearchArchives,
     ): MaybePromise<RestoreSource | undefined>;
   };
   /** Continuous backup. */
@@ -121,7 +122,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
     const label = { name: cluster.members.length > 0 ? cluster.name : undefined, app: options.appName };
-    files = new RestoreFiles({ ...backup, label }, stored.store, log, signal);
+    files = new RestoreFiles({ ...backup, label, archive: opened?.archive }, stored.store, log, signal);
     await files.clear();
     const check =
       opened &&
@@ -238,7 +239,7 @@ async function findStart(
   if (options.archive?.restoreIfEmpty === true && backup.file !== undefined)
     log.warn({}, 'restoreIfEmpty has no effect while restore is set: remove restore, or a later loss repeats it');
   const configured = await cluster.resolve(stored, signal);
-  const given = await backup.open(stored, files.fetch.bind(files));
+  const given = await backup.open(stored, files.fetch.bind(files), files.searchArchives);
   files.pause();
   files.checkMigration(files.warn);
   const transport = options.waitingTransport;

@@ -1,5 +1,5 @@
 import { ItemSplitter, TimeSlicer } from '@lolraft/app/parts';
-import { UnknownEntryError } from '@lolraft/raft-core';
+import { CorruptionError, UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
 import { encodeWithReference } from '../tree/encode-version.js';
 import { Version } from '../tree/version.js';
@@ -67,6 +67,18 @@ export async function verifyState(source: AsyncIterable<Uint8Array>): Promise<{ 
   }, WITHOUT_VALUES);
   const { revision } = await build(source, builder);
   return { keys, revision };
+}
+
+/** Reads only the start of a state. @throws as `decodeState`. */
+export async function readRevision(source: AsyncIterable<Uint8Array>): Promise<number> {
+  const head: { revision?: number } = {};
+  const builder = new StateBuilder(({ revision }) => {
+    head.revision = revision;
+    return () => undefined;
+  });
+  for await (const _ of addItems(source, builder, new TimeSlicer()))
+    if (head.revision !== undefined) return head.revision;
+  throw new CorruptionError('the state in a snapshot has no head');
 }
 
 async function build(source: AsyncIterable<Uint8Array>, builder: StateBuilder): Promise<Store> {

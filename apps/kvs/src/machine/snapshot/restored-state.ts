@@ -11,13 +11,15 @@ const READ_AHEAD_BYTES = 128 * 1024;
  * The state that a restored cluster begins with: the keys of the backup, without history and without indexes of the old
  * log. Its first leader then advances the revision: see `machine/state/new-revisions.ts`.
  * @param reopen Reads the backup again. Without it, all values are kept in memory.
+ * @param minRevision The state has at least this revision.
  * @throws {CorruptionError | UnknownEntryError} from the iteration, as `decodeState`.
  */
 export async function* restoredState(
   backup: AsyncIterable<Uint8Array>,
   reopen?: () => AsyncIterable<Uint8Array>,
+  minRevision = 0,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const restored = (former: Store): Store => former.movedTo(former.revision);
+  const restored = (former: Store): Store => former.movedTo(Math.max(former.revision, minRevision));
   if (reopen === undefined) yield* encodeState(restored(await decodeState(backup)));
   else yield* encodeWithRecords(restored(await decodeWithoutValues(backup)), readRecords(reopen()));
 }

@@ -1,38 +1,57 @@
-import type { RestoreCommand } from '@lolraft/raft-core';
+// The revision at which a store resumes after an import, a restore or a forced recovery. Its first leader derives a
+// number from its clock, and writes it to the log. The rules:
+//
+// 1. Revisions never fall, whatever the number is.
+// 2. Applying the command depends only on its number and the store's revision, and is the same in all builds. So all
+//    choices are the leader's, and released logs replay unchanged.
+// 3. A *short* number grows by 35,000 a second, and stays below 10^14 until 2112, because Lua's JSON writes 14 digits.
+//    It exceeds all revisions of a lost cluster that had short ones, and averaged fewer writes since it began.
+// 4. A *long* number is the time in microseconds, which lol 0.3.0 and earlier always wrote. It also exceeds all long
+//    revisions. The leader writes it if the store or its stored log has a long revision, if the operator demands it,
+//    and if the leader lacks its state. A restore raises the state to `LONG_REVISIONS` if the archive has one.
+// 5. Shards always get long numbers. A group may take over the keys of a lost one, whose revisions it cannot know.
+import { invariant, type RestoreCommand } from '@lolraft/raft-core';
 
 /** The first byte of the command. No message of Protocol Buffers and no envelope begins with it. */
 const MARK = 1;
 const COMMAND_BYTES = 9;
 const SINCE = 5;
 
+/** The first revision with 15 digits. */
+export const LONG_REVISIONS = 1e14;
 /** The times that a clock is trusted to show, in milliseconds since 1970. The latest leaves 2^52 revisions. */
 const EARLIEST = Date.UTC(2026, 0);
 const LATEST = Date.UTC(2112, 0);
-/** At 10,000 writes a second, it lasts for three years and a half. */
+/** The short number at `EARLIEST`. It is above the revisions of an imported etcd, which may be years older. */
+const FIRST_SHORT = 4e12;
+const SHORT_PER_MS = 35;
+const LONG_PER_MS = 1_000;
+/** At 35,000 writes a second, it lasts for about a year. */
 const GAP = 2 ** 40;
 
 /**
- * The command that begins the log of a restored or recovered store: the mark, and the leader's time in microseconds as
- * 64 bits, little endian. Clients cannot write it.
+ * The command that begins the log of a restored or recovered store: the mark, and the number as 64 bits, little endian.
+ * Clients cannot write it.
  * @param now in milliseconds since 1970.
  */
-export function newRevisionsCommand(now: number): RestoreCommand {
+export function newRevisionsCommand(now: number, length: 'short' | 'long'): RestoreCommand {
+  const time = Math.min(Math.max(now, EARLIEST), LATEST);
+  const number = length === 'long' ? time * LONG_PER_MS : FIRST_SHORT + (time - EARLIEST) * SHORT_PER_MS;
+  invariant(number >= LONG_REVISIONS === (length === 'long'), 'a number of new revisions has the wrong length');
   const payload = Buffer.alloc(COMMAND_BYTES, MARK);
-  payload.writeBigUInt64LE(BigInt(Math.min(Math.max(now, EARLIEST), LATEST) * 1_000), 1);
+  payload.writeBigUInt64LE(BigInt(number), 1);
   return { payload, clusterVersion: SINCE };
 }
 
-/** The time of such a command; undefined for every other command. */
+/** The number of such a command; undefined for every other command. */
 export function readNewRevisions(payload: Uint8Array): number | undefined {
   if (payload[0] !== MARK || payload.length !== COMMAND_BYTES) return undefined;
   return Number(new DataView(payload.buffer, payload.byteOffset).getBigUint64(1, true));
 }
 
-/**
- * The revision at which the store resumes. No store creates a revision every microsecond, so the time is above all
- * revisions of the lost cluster, and of each cluster that was restored before.
- */
+/** The revision at which the store resumes. By rule 2, it must never change. @param time the command's number. */
 export function firstNewRevision(revision: number, time: number): number {
-  // A revision above the time means that one of the clocks is wrong. The time still tells two restores apart.
+  // A revision above the time means a wrong clock, or more writes than rule 3 allows. The time still tells two restores
+  // apart.
   return time > revision ? time : revision + GAP + (time % GAP);
 }

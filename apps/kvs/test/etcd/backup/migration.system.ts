@@ -112,10 +112,10 @@ describe('a move from etcd to kvs', () => {
     expect(await errorOf('get', 'key/0')).to.include('user name is empty');
   });
 
-  it("continues above etcd's revision, and reports etcd's history as compacted", async () => {
+  it("continues above etcd's revision and below 10^14, and reports etcd's history as compacted", async () => {
     const [endpoint = ''] = endpoints;
     const header = await outputOf(endpoint, ...ROOT, 'get', 'x', '-w', 'fields');
-    expect(Number(/"Revision" : (\d+)/.exec(header)?.[1])).to.be.above(revision);
+    expect(Number(/"Revision" : (\d+)/.exec(header)?.[1])).to.be.within(revision + 1, 1e14 - 1);
     const watch = await etcdctl([endpoint], [...ROOT, 'watch', 'key/0', '--rev', String(revision - 1)]);
     expect(watch.error).to.include('compacted');
   });
