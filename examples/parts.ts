@@ -36,7 +36,7 @@ await using node = await RaftNode.start({
   snapshots: new FsSnapshots(`data/${id}/snapshots`),
 });
 for await (const _ of setInterval(500)) {
-  if (node.status().role !== 'leader') continue;
+  if ((await node.waitForLeader()) !== id) continue;
   await node.write({ add: 1 }).then(
     ({ index, value }) => console.log(`${id} leads; the counter is ${value}, written at index ${index}`),
     (error: unknown) => console.log(`${id} leads no longer:`, error),

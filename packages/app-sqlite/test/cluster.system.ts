@@ -271,6 +271,7 @@ describe('nodes with SQLite', function () {
       other.exec('BEGIN IMMEDIATE');
       expect(await client.commands.sql(ADD)).to.deep.equal([[2]]);
       await cluster.logged(/holds the write lock.*close that program/);
+      await until(() => (leader() ?? locked) !== locked, 'another node leads');
       expect(await failure(locked.raft.transferLeadership(locked.raft.id))).to.not.equal('no failure');
       // The majority now needs the locked node.
       await cluster.stop((leader() ?? nodes.find((node) => node !== locked))!.id);

@@ -458,8 +458,8 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
-   * Makes another voter the leader: `target`, or the one that is best prepared. Resolves once it leads. A failed
-   * transfer is not tried again, because writes wait during each attempt.
+   * Makes another voter the leader: `target`, or the one that is best prepared. Resolves once it leads, also
+   * if it led before. A failed transfer is not tried again, because writes wait during each attempt.
    * @throws {RaftError} `TransferFailedError` if the target did not take over.
    */
   async transferLeadership(target?: NodeId, options: CallerOptions = {}): Promise<TransferredLeadership> {

@@ -75,6 +75,13 @@ describe('against real nodes', function () {
     expect(list).to.deep.equal(['before0', 'after0', 'before1', 'after1', 'before2', 'after2']);
   });
 
+  it('succeeds with a transfer to the present leader', async () => {
+    await using client = new RaftClient({ transport: network.client(), endpoints: members.map((m) => m.address) });
+    await client.write(payload('x'));
+    const elected = await client.transferLeadership();
+    expect(await client.transferLeadership(elected.leader)).to.deep.equal(elected);
+  });
+
   it('writes through a forwarding node if it can reach no other', async () => {
     await stop();
     await start(true);

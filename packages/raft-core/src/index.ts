@@ -27,6 +27,7 @@ export type {
   ReadOptions,
   SessionOptions,
   ClientSessionInfo,
+  WaitOptions,
   WriteOptions,
 } from './node/calls/call-options.js';
 export type { ForwardOptions } from './node/calls/forwarder.js';

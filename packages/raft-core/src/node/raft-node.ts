@@ -15,6 +15,7 @@ import type {
   SessionOptions,
   ClientSessionInfo,
   ApplyOptions,
+  WaitOptions,
   WriteOptions,
 } from './calls/call-options.js';
 import type { RaftGroup } from './group/group.js';
@@ -111,6 +112,11 @@ export class RaftNode<C, R, Q = C, A = R> {
 
   get events(): Events<HostEvents> {
     return this.host.events;
+  }
+
+  /** Waits until this node knows a leader, and resolves with its id. See `RaftGroup.waitForLeader`. */
+  waitForLeader(options?: WaitOptions): Promise<NodeId> {
+    return this.#group.waitForLeader(options);
   }
 
   /** See `RaftGroup.write`. */

@@ -42,7 +42,7 @@ export class Service<A extends DeclaredApp> extends LocalCluster<DeclaredNode<A>
     return until(find, 'a leader');
   }
 
-  /** A transfer fails while the target catches up, and also if it leads already. */
+  /** A transfer fails while the target catches up. */
   makeLeader(id: string): Promise<void> {
     return until(async () => {
       const { raft, client } = this.nodes.get(id)!;

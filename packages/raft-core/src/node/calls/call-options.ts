@@ -9,6 +9,14 @@ export interface CallerOptions {
   readonly credential?: string | undefined;
 }
 
+/** Options of a call that only waits. */
+export interface WaitOptions {
+  /** Ends the wait. */
+  readonly signal?: AbortSignal | undefined;
+  /** Milliseconds to wait. Default: no limit. */
+  readonly timeout?: number | undefined;
+}
+
 export interface WriteOptions extends CallerOptions {
   /**
    * The command's session (thesis §6.3): a sequence number is applied once, however often it is written. 0 or absent

@@ -41,6 +41,7 @@ import { Comparison } from '../comparison/comparison.js';
 import { GroupReads, type ReadDeps } from './group-reads.js';
 import { GroupWrites, type WriteDeps } from './group-writes.js';
 import { Handover } from './handover.js';
+import { LeaderWaiters } from './leader-waiters.js';
 import type { Candidate } from '../host/elections.js';
 import type { Vouched } from '../host/host-liveness.js';
 import type { GroupOptions } from '../host/host-options.js';
@@ -81,6 +82,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   #writes: GroupWrites | undefined;
   #reads: GroupReads | undefined;
   #administration: Administration | undefined;
+  #leaderWaiters: LeaderWaiters | undefined;
   #renewal: RenewalRequests | undefined;
   #logReads: LogReads | undefined;
   #attachment: Attachment | undefined;
@@ -130,6 +132,11 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
   get administration(): Administration {
     this.#administration ??= new Administration(this);
     return this.#administration;
+  }
+
+  get leaderWaiters(): LeaderWaiters {
+    this.#leaderWaiters ??= new LeaderWaiters(this.host.clock);
+    return this.#leaderWaiters;
   }
 
   get logReads(): LogReads {
@@ -548,6 +555,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     this.host.elections.update(this);
     this.#writes?.failAll(error);
     this.#administration?.failAll(error);
+    this.#leaderWaiters?.failAll(notApplied(error));
     this.#reads?.failAll(() => notApplied(error));
     this.#attachment?.stop(error);
     this.#handover?.check();
@@ -638,6 +646,7 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
           // remaining log with another leader's entries and committed them.
           if (effect.role !== 'leader') this.#writes?.leadershipLost(this.applier.committedIndex);
           this.#administration?.leaderChanged(effect.leader, effect.term);
+          this.#leaderWaiters?.leaderChanged(effect.leader);
           host.forwarder?.leaderChanged(this.id, effect.leader, this.consensus.state.options.electionTimeoutMax);
           host.events.emit('state', { group: this.id, role: effect.role, term: effect.term, leader: effect.leader });
           break;

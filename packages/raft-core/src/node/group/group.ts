@@ -1,3 +1,4 @@
+import { isTransferring } from '../../consensus/election/transfer.js';
 import type { RaftLog } from '../../consensus/log/log.js';
 import type { ConsensusState } from '../../consensus/state.js';
 import type { AccessRole } from '../../model/access.js';
@@ -19,6 +20,7 @@ import type { VersionRange } from '../../model/versions.js';
 import type { CallContext } from '../../ports/transport.js';
 import type { SessionTable } from '../../sessions/session-table.js';
 import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './administration.js';
+import { errorBeforeStart } from '../calls/bounded-call.js';
 import { noSnapshots, notApplied } from '../calls/call-errors.js';
 import type {
   CallerOptions,
@@ -27,6 +29,7 @@ import type {
   SessionOptions,
   ClientSessionInfo,
   ApplyOptions,
+  WaitOptions,
   WriteOptions,
 } from '../calls/call-options.js';
 import type { Forward } from '../calls/forwarder.js';
@@ -56,7 +59,8 @@ function areNoOpMoves(changes: readonly ConfigurationChange[], configuration: Co
   );
 }
 
-const CALLER_OPTIONS = { signal: true, timeout: true, credential: true };
+const WAIT_OPTIONS = { signal: true, timeout: true };
+const CALLER_OPTIONS = { ...WAIT_OPTIONS, credential: true };
 const SESSION_OPTIONS = { ...CALLER_OPTIONS, acknowledged: true };
 const TUNE_OPTIONS = { ...CALLER_OPTIONS, expected: true };
 const READ_OPTIONS = { ...CALLER_OPTIONS, level: true, room: true };
@@ -74,6 +78,21 @@ export class RaftGroup {
     this.id = driver.id;
     this.#driver = driver;
     this.#stop = stop;
+  }
+
+  /**
+   * Waits until this replica knows a leader, and resolves with its id. That may be another node, and may change at any
+   * time. Other calls do not wait for an election, so call this before the first write.
+   * @throws {RaftError} `DeadlineExceededError`, `AbortedError`, or the reason why the group has stopped.
+   */
+  async waitForLeader(options: WaitOptions = {}): Promise<NodeId> {
+    warnOfUnknownOptions('RaftGroup.waitForLeader', options, WAIT_OPTIONS);
+    const { timeout = Infinity } = options;
+    if (typeof timeout !== 'number' || Number.isNaN(timeout))
+      throw new InvalidArgumentError('the timeout of waitForLeader must be a number of milliseconds');
+    const ended = this.#driver.failure ?? errorBeforeStart(options);
+    if (ended !== undefined) throw notApplied(ended);
+    return this.consensusState.leader ?? (await this.#driver.leaderWaiters.add(options));
   }
 
   /**
@@ -227,7 +246,10 @@ export class RaftGroup {
       : change(options);
   }
 
-  /** Transfers leadership to `target`, by default the best-suited voter, and waits until that node leads. */
+  /**
+   * Transfers leadership to `target`, by default the best-suited voter, and waits until that node leads. If `target`
+   * leads already, the call succeeds and changes nothing.
+   */
   transferLeadership(
     target?: NodeId,
     options: CallerOptions = {},
@@ -235,6 +257,11 @@ export class RaftGroup {
   ): Promise<TransferredLeadership> {
     warnOfUnknownOptions('RaftGroup.transferLeadership', options, CALLER_OPTIONS);
     if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
+    if (target !== undefined && this.#staysLeader(target)) {
+      const { identity, term } = this.consensusState;
+      const ended = errorBeforeStart(options);
+      return ended === undefined ? Promise.resolve({ leader: identity.node, term }) : Promise.reject(ended);
+    }
     const request = { type: 'transferLeadership', group: this.id, target } as const;
     const { appWork } = this.#driver;
     const transfer = (remaining: CallerOptions): Promise<TransferredLeadership> =>
@@ -247,6 +274,13 @@ export class RaftGroup {
     return this.#orForward(drains ? appWork.whileDrained(options, handOver) : handOver(options), origin, (to) =>
       to(request, options).then(({ leader, term }) => ({ leader, term })),
     );
+  }
+
+  /** Whether `member` is this replica, which leads and is not handing over. */
+  #staysLeader(member: NodeId): boolean {
+    const { leadership, configuration, identity } = this.consensusState;
+    if (leadership === undefined || isTransferring(leadership)) return false;
+    return resolveMember(membersOf(configuration), member) === identity.node;
   }
 
   #orForward<T>(call: Promise<T>, origin: CallContext | undefined, forward: (to: Forward) => Promise<T>): Promise<T> {

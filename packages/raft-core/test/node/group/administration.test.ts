@@ -269,6 +269,25 @@ describe('a change of membership', () => {
 });
 
 describe('a transfer of leadership', () => {
+  it('to the present leader succeeds and changes nothing, unless that is handing over', async () => {
+    let prepared = 0;
+    const cluster = new SnapshotCluster(ids);
+    for (const id of ids)
+      await cluster.start(id, { app: Object.assign(new ListApp(), { prepareHandover: () => void prepared++ }) });
+    const leader = await cluster.leader();
+    const { term } = leader.group.status();
+    expect(await leader.group.transferLeadership(leader.id)).to.deep.equal({ leader: leader.id, term });
+    expect([prepared, leader.group.consensusState.leadership?.transfer]).to.deep.equal([0, undefined]);
+
+    lose(cluster, 'timeoutNow');
+    watch(leader.group.transferLeadership());
+    await cluster.clock.settle();
+    const during = watch(leader.group.transferLeadership(leader.id));
+    await cluster.clock.settle();
+    expect(during.ending).to.equal('CHANGE_IN_PROGRESS not_applied');
+    await cluster.close();
+  });
+
   it('is done when the target leads', async () => {
     const { cluster, leader, others } = await up();
     const target = other(others);
