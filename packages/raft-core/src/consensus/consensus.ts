@@ -70,6 +70,7 @@ import {
 import { beginEra } from './recovery/forced-recovery.js';
 import { notifyAtRecovery, notifyLostMember, rejectOtherEra } from './recovery/other-eras.js';
 import { isImpostor, seatOf, takeSeat } from './identity/seats.js';
+import { onApplyProgress } from './election/apply-stall.js';
 import { scheduleStartupElection } from './election/restart.js';
 import { onExportChanged, onSnapshotReply } from './snapshots/snapshot-offers.js';
 import {
@@ -328,6 +329,7 @@ export class Consensus {
           () => `applied ${input.index} of ${s.commitIndex}`,
         );
         s.appliedIndex = input.index;
+        onApplyProgress(s);
         s.configurations.forgetBefore(input.index);
         return;
       case 'snapshotRecorded':
@@ -344,6 +346,7 @@ export class Consensus {
         return;
       case 'snapshotInstalled':
         onSnapshotInstalled(s, input.index);
+        onApplyProgress(s);
         return;
       case 'exportChanged':
         onExportChanged(s, input.record, input.isExporting);

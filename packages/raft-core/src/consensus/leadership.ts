@@ -3,6 +3,7 @@ import { invariant } from '../model/errors.js';
 import type { NodeId } from '../model/ids.js';
 import { appendAsLeader } from './replication/append.js';
 import { abandonChange } from './membership/change.js';
+import { detectApplyStall } from './election/apply-stall.js';
 import { firstEntries } from './election/first-entries.js';
 import { Progress } from './replication/progress.js';
 import { quorumValue } from './quorum.js';
@@ -53,6 +54,7 @@ export function becomeLeader(s: ConsensusState): void {
     abdicated: false,
     leaseUsedAt: -Infinity,
     priorityAt: s.now + s.options.electionTimeoutMax,
+    applyWait: undefined,
     retiredAt: Infinity,
     told: new Set(),
     promoted: undefined,
@@ -96,6 +98,7 @@ function heartbeatRound(s: ConsensusState, l: Leadership): void {
   dropLeavingPeers(s, l);
   notifyRemovedPeers(s, l);
   transferIfDiskFull(s, l);
+  detectApplyStall(s, l);
   transferByPriority(s, l);
   sendHeartbeats(s, l, { mayRest: mayRest(s, l), isQuiet: isQuiet(s, l) });
   assignWaitingReads(l);

@@ -149,6 +149,15 @@ export interface Transfer {
   sent: boolean;
 }
 
+/** @internal The leader has applied nothing since `since`, although entries were committed: see `apply-stall.ts`. */
+export interface ApplyWait {
+  readonly appliedIndex: number;
+  readonly commitIndex: number;
+  readonly since: number;
+  /** When the wait counts as a stall. `Infinity` until another voter has applied `commitIndex`. */
+  deadline: number;
+}
+
 /** A read on the leader, from a local caller or another node. */
 export interface WaitingRead {
   readonly id: number;
@@ -199,6 +208,8 @@ export interface Leadership {
   priorityAt: number;
   /** @internal With `ConsensusState.appDrains`: the target of the transfer that the driver should begin. */
   wantedTransfer?: NodeId | undefined;
+  /** @internal */
+  applyWait?: ApplyWait | undefined;
   /** When this node ceased to be a voter. `Infinity` while it is one. */
   retiredAt: number;
   /** Removed members that have been notified. */
@@ -345,6 +356,8 @@ export class ConsensusState {
   appBlocked = false;
   /** @internal See `AppHost.avoidLeading`. */
   appAvoidsLeading = false;
+  /** @internal The index that the app must reach after a stall. `Infinity` until it resumes: see `apply-stall.ts`. */
+  stalledUntil = 0;
   /** @internal Whether the driver begins a transfer by priority, after the work of the app has ended. */
   appDrains = false;
   /** The start time and entry bytes of each pending write, oldest first. */
@@ -443,7 +456,12 @@ export class ConsensusState {
 
   /** @internal Whether this node leads only while no other node can. */
   get avoidsLeading(): boolean {
-    return this.lacksState || this.appAvoidsLeading;
+    return this.lacksState || this.appAvoidsLeading || this.isApplyStalled;
+  }
+
+  /** @internal Whether the app has stalled while this node led, and has not caught up since. */
+  get isApplyStalled(): boolean {
+    return this.appliedIndex < this.stalledUntil;
   }
 
   /** @internal The app has no usable state, and applies nothing, until the snapshot of another node is installed. */

@@ -126,6 +126,8 @@ export interface HeartbeatReply {
   readonly lacksState?: boolean;
   /** The sender's disk is full, so new entries use its reserve. */
   readonly lacksSpace?: boolean;
+  /** The last entry that the sender has applied, so that a leader can tell that its own app hangs. Absent: 0. */
+  readonly appliedIndex?: number;
   /** Confirms that the follower rests, if the heartbeat allowed it. The number is as in `Heartbeat.rest`. */
   readonly rests?: number;
 }

@@ -79,6 +79,8 @@ export class NetNode {
   disk: (Entry | undefined)[] = [];
   writes: Write[] = [];
   committed = 0;
+  /** Its app applies no later entry. */
+  applyLimit = Infinity;
   /** The stored commit index and notes. */
   noted = 0;
   notes: Uint8Array | undefined;
@@ -359,8 +361,9 @@ export class Net {
   /** Applies the committed entries. */
   #apply(id: string, node: NetNode): boolean {
     const { appliedIndex, unreadable, installing } = node.state;
-    if (node.state.stopped || unreadable || installing !== undefined || node.committed <= appliedIndex) return false;
-    this.step(id, { type: 'applied', now: this.now, index: node.committed });
+    const index = Math.min(node.committed, node.applyLimit);
+    if (node.state.stopped || unreadable || installing !== undefined || index <= appliedIndex) return false;
+    this.step(id, { type: 'applied', now: this.now, index });
     return true;
   }
 

@@ -131,6 +131,8 @@ export class SimNode {
   files: AppFiles | undefined;
   readonly #deps: SimNodeDeps;
   readonly #outvoted = new OutvotedChecker();
+  /** @internal Extra milliseconds that each batch takes to apply, if `applyMax` is above 0. */
+  applyDelay = 0;
   #incarnation: Incarnation | undefined;
   #starts = 0;
 
@@ -479,7 +481,7 @@ export class SimNode {
         applyMax === 0
           ? undefined
           : (run) => {
-              kernel.quietly(kernel.random.between(0, applyMax), () => {
+              kernel.quietly(this.applyDelay + kernel.random.between(0, applyMax), () => {
                 process.input(run);
               });
             },

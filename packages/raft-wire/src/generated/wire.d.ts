@@ -2163,6 +2163,9 @@ export namespace lol {
             /** The sender's disk is full, so new entries use its reserve. */
             lacksSpace: boolean;
 
+            /** The last entry that the sender has applied, so that a leader can tell that its own app hangs. 0: not reported. */
+            appliedIndex: number;
+
             /** The sender has quiesced. The value is its own `HostBeat.named`. */
             rests?: (number|null);
 
@@ -2207,6 +2210,9 @@ export namespace lol {
 
                 /** The sender's disk is full, so new entries use its reserve. */
                 lacksSpace?: (boolean|null);
+
+                /** The last entry that the sender has applied, so that a leader can tell that its own app hangs. 0: not reported. */
+                appliedIndex?: (number|null);
 
                 /** The sender has quiesced. The value is its own `HostBeat.named`. */
                 rests?: (number|null);

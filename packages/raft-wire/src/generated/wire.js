@@ -947,6 +947,7 @@ class lol_v1_HeartbeatReply {
     this.electionTimeoutMin = null;
     this.lacksState = false;
     this.lacksSpace = false;
+    this.appliedIndex = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -958,6 +959,7 @@ class lol_v1_HeartbeatReply {
     if ((v = m.electionTimeoutMin) != null) w.uint32(321).double(v);
     if ((v = m.lacksState) != null && v !== false) w.uint32(328).bool(v);
     if ((v = m.lacksSpace) != null && v !== false) w.uint32(336).bool(v);
+    if ((v = m.appliedIndex) != null && v !== 0) w.uint32(344).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -972,6 +974,7 @@ class lol_v1_HeartbeatReply {
         case 321: m.electionTimeoutMin = r.double(); break;
         case 328: m.lacksState = r.bool(); break;
         case 336: m.lacksSpace = r.bool(); break;
+        case 344: m.appliedIndex = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -189,7 +189,7 @@ function appendRequest(m: proto.AppendRequest.$Properties): AppendRequest {
 }
 
 function heartbeatReply(m: proto.HeartbeatReply.$Properties): HeartbeatReply {
-  const { term, round, lacksState, lacksSpace } = scalars(m);
+  const { term, round, lacksState, lacksSpace, appliedIndex } = scalars(m);
   const { electionTimeoutMin } = m;
   return {
     type: 'heartbeatReply',
@@ -200,6 +200,7 @@ function heartbeatReply(m: proto.HeartbeatReply.$Properties): HeartbeatReply {
       : undefined),
     ...(lacksState ? { lacksState } : undefined),
     ...(lacksSpace ? { lacksSpace } : undefined),
+    ...(appliedIndex > 0 ? { appliedIndex } : undefined),
     ...optionalCount('rests', m.rests),
   };
 }

@@ -86,7 +86,11 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
     }
     case 'heartbeatReply': {
       const { term, round, electionTimeoutMin = null, lacksState = null, lacksSpace = null, rests = null } = message;
-      return { group, heartbeatReply: { term, round, electionTimeoutMin, lacksState, lacksSpace, rests } };
+      const { appliedIndex = null } = message;
+      return {
+        group,
+        heartbeatReply: { term, round, electionTimeoutMin, lacksState, lacksSpace, appliedIndex, rests },
+      };
     }
     case 'storeRefused':
       return { group, storeRefused: { term: message.term, outdated: message.outdated ?? false } };

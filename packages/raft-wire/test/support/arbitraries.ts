@@ -156,6 +156,7 @@ const messages: { readonly [K in GroupMessage['type']]: fc.Arbitrary<GroupMessag
       electionTimeoutMin: measure,
       lacksState: fc.constant(true as const),
       lacksSpace: fc.constant(true as const),
+      appliedIndex: positive,
       rests: uint53,
     },
     { requiredKeys: ['type', 'term', 'round'] },

@@ -30,7 +30,8 @@ export function onTransfer(s: ConsensusState, input: Extract<Input, { type: 'tra
       throw new InvalidArgumentError(`${target} is not a voter, and cannot lead`);
     if (input.target !== undefined && l.peers.get(target)?.hasState === false && !s.avoidsLeading)
       throw new TransferFailedError(
-        `${target} is loading its state, is stopping or has a wrong clock: retry later, or name another voter`,
+        `${target} is loading its state, has a stalled app, is stopping or has a wrong clock: ` +
+          'retry later, or name another voter',
       );
     if (input.target !== undefined && l.peers.get(target)?.lacksSpace === true && !s.lacksSpace)
       throw new TransferFailedError(`the disk of ${target} is full: free some space, or name another voter`);
@@ -64,7 +65,9 @@ function bestVoter(s: ConsensusState, l: Leadership, above = -1): { id: NodeId; 
     const lastContactAt = p?.heardAt(s.now) ?? -Infinity;
     if (p?.state !== 'replicate' || p.matchIndex <= above || s.now - lastContactAt >= s.options.electionTimeoutMin)
       continue;
-    const priority = Math.min(effectivePriority(p.hasState, member), p.lacksSpace ? FULL_DISK_PRIORITY : Infinity);
+    // A voter that has applied no more than a stalled leader may hang at the same entry.
+    const canServe = s.isApplyStalled && p.appliedIndex <= s.appliedIndex ? false : p.hasState;
+    const priority = Math.min(effectivePriority(canServe, member), p.lacksSpace ? FULL_DISK_PRIORITY : Infinity);
     const rank: Rank = [priority, p.matchIndex, lastContactAt];
     if (best === undefined || isAbove(rank, best.rank)) best = { id, rank };
   }
@@ -167,7 +170,8 @@ export function transferByPriority(s: ConsensusState, l: Leadership): void {
   if (s.now < l.priorityAt || l.transfer !== undefined || l.change !== undefined) return;
   const best = preferred(s, l);
   if (best === undefined) return;
-  l.priorityAt = s.now + (s.needsSnapshot || s.appAvoidsLeading ? 1 : PRIORITY_TIMEOUTS) * s.options.electionTimeoutMax;
+  const isUrgent = s.needsSnapshot || s.appAvoidsLeading || s.isApplyStalled;
+  l.priorityAt = s.now + (isUrgent ? 1 : PRIORITY_TIMEOUTS) * s.options.electionTimeoutMax;
   if (s.appDrains && !s.avoidsLeading) l.wantedTransfer = best.id;
   else begin(s, l, best.id, undefined);
 }

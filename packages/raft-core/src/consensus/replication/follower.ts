@@ -97,6 +97,7 @@ export function onHeartbeat(s: ConsensusState, from: NodeId, m: Heartbeat): void
   const response = { type: 'heartbeatReply', term: s.term, round: m.round, electionTimeoutMin, ...rests } as const;
   s.send(from, {
     ...response,
+    appliedIndex: s.appliedIndex,
     ...(s.avoidsLeading && { lacksState: true }),
     ...(s.lacksSpace && { lacksSpace: true }),
   });

@@ -65,6 +65,8 @@ export class Progress {
   hasState: boolean | undefined;
   /** @internal Whether the peer's disk is full, as last reported. */
   lacksSpace = false;
+  /** @internal The peer's applied index, as last reported. Stays 0 if its build does not report it. */
+  appliedIndex = 0;
   /** The peer's last reported `electionTimeoutMin`. Stays `undefined` if its build does not report it. */
   electionTimeoutMin: number | undefined;
   /** The commit index last sent to the peer. */

@@ -296,6 +296,7 @@ export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId,
     p.ackedRoundBegan = l.roundTimes.of(m.round);
     p.hasState = m.lacksState !== true;
     p.lacksSpace = m.lacksSpace === true;
+    p.appliedIndex = m.appliedIndex ?? 0;
     p.electionTimeoutMin = m.electionTimeoutMin;
   }
   p.heardRound(m.round, s.now);

@@ -102,8 +102,10 @@ export function checkSent(ledger: Ledger, sender: Sender, to: NodeId, m: Consens
     case 'readIndexReply':
       checkCommit(ledger, sender.id, m.index);
       break;
-    case 'readIndexRequest':
     case 'heartbeatReply':
+      checkCommit(ledger, sender.id, m.appliedIndex ?? 0);
+      break;
+    case 'readIndexRequest':
     case 'snapshotReply':
     case 'storeRefused':
       break;
