@@ -252,7 +252,9 @@ export type SettingValue = number | string | boolean;
 export type SettingScope = 'node' | 'group' | 'fixed';
 
 export interface Setting {
+  /** The name that `tune` takes, such as `compaction.entries`. */
   readonly name: string;
+  /** The value in effect. */
   readonly value: SettingValue;
   readonly scope: SettingScope;
   /** The default value. This and the following fields are absent if the node does not report them. */
@@ -346,9 +348,13 @@ export type Role = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
 /** A leader's view of one peer; indexes as in Raft §5.3. */
 export interface PeerStatus {
+  /** The peer's id as a member. */
   readonly id: NodeId;
+  /** The peer's address in the configuration. */
   readonly address: string;
+  /** During joint consensus, a voter of either half is a `voter`. */
   readonly role: 'voter' | 'learner';
+  /** Whether this node has a connection to the peer's host. */
   readonly connected: boolean;
   /** The cluster versions that the peer supported when it last connected. Undefined if it never has. */
   readonly versions: VersionRange | undefined;
@@ -359,9 +365,13 @@ export interface PeerStatus {
     | {
         /** `snapshot`: the peer's next entries are compacted, so it is fetching a snapshot. */
         readonly state: 'probe' | 'replicate' | 'snapshot';
+        /** The last entry that is known to be durable at the peer, and equal to the leader's. */
         readonly matchIndex: number;
+        /** The next entry to send. */
         readonly nextIndex: number;
+        /** Append messages that are sent and not acknowledged. */
         readonly inflightMessages: number;
+        /** The bytes of entries in those messages. */
         readonly inflightBytes: number;
         /** Milliseconds since the last contact with the peer in this term. */
         readonly lastContact: number;
@@ -369,8 +379,17 @@ export interface PeerStatus {
         readonly roundTrip: number | undefined;
         /** The failure detector's suspicion level. Undefined if there are too few samples. */
         readonly phi: number | undefined;
-        /** The offered snapshot, and the bytes that the peer has received. */
-        readonly snapshot: { readonly index: number; readonly size: number; readonly received: number } | undefined;
+        /** The snapshot that is offered to the peer, if any. */
+        readonly snapshot:
+          | {
+              /** The last entry that it covers. */
+              readonly index: number;
+              /** Its size in bytes. */
+              readonly size: number;
+              /** The bytes that the peer has received. */
+              readonly received: number;
+            }
+          | undefined;
       }
     | undefined;
 }
@@ -382,11 +401,15 @@ export interface PeerStatus {
 export type MemberRole = 'voter' | 'incoming' | 'outgoing' | 'learner';
 
 export interface MemberStatus {
+  /** The member's id. */
   readonly id: NodeId;
+  /** Where the other members dial it. */
   readonly address: string;
+  /** Whether it votes. */
   readonly role: MemberRole;
   /** The data directory bound to the id. Undefined until a leader has reached the member. */
   readonly store: string | undefined;
+  /** Leadership is transferred to the eligible voter with the highest priority. */
   readonly priority: number;
   /** A learner that is meant to vote. The leader promotes it once it has caught up. */
   readonly promoting?: true;
@@ -396,18 +419,25 @@ export interface MemberStatus {
 export interface MembershipStatus {
   /** The index of the configuration's entry, for use as `expected` in a change. */
   readonly index: number;
+  /** Whether that entry is known to be committed. */
   readonly committed: boolean;
+  /** Whether a change of voters is in progress, so that both the old and the new ones need a majority. */
   readonly joint: boolean;
+  /** The voters and the learners. */
   readonly members: readonly MemberStatus[];
   /** The learners that the current change is waiting for. Empty except on the leader. */
   readonly catchingUp: readonly CatchUpStatus[];
 }
 
-/** A learner awaiting promotion. It has the log up to `matchIndex`, and this round ends at `target`. */
+/** A learner awaiting promotion. */
 export interface CatchUpStatus {
+  /** The learner's id. */
   readonly id: NodeId;
+  /** The last entry that it has. */
   readonly matchIndex: number;
+  /** The entry at which this round ends. */
   readonly target: number;
+  /** The number of this round. Each targets the end of the log at its start. */
   readonly round: number;
 }
 
@@ -423,7 +453,9 @@ export interface SnapshotStatus {
    * - `unreadable`: the recorded snapshot cannot be read, and the app has no state until it is replaced.
    */
   readonly activity: 'idle' | 'taking' | 'fetching' | 'installing' | 'unreadable';
+  /** While `fetching`: the bytes received so far. */
   readonly received: number;
+  /** While `fetching`: the size of that snapshot in bytes. */
   readonly total: number;
   /** Why the last snapshot attempt failed, in human-readable form. Undefined if it succeeded. */
   readonly failure: string | undefined;
@@ -441,8 +473,11 @@ export interface BuildStatus {
 
 /** The pending calls of one group on a node. */
 export interface PendingStatus {
+  /** Writes that are not settled. */
   readonly writes: number;
+  /** Their bytes, which count against `maxPendingWriteBytes`. */
   readonly writeBytes: number;
+  /** Reads that are not settled. */
   readonly reads: number;
   /** At the leader: bytes that are appended and not committed. */
   readonly uncommittedBytes: number;
@@ -451,41 +486,63 @@ export interface PendingStatus {
 export interface DiskStatus {
   /** `slow`: a write has been pending for over half an election timeout. `full`: there is no space for entries. */
   readonly state: 'ok' | 'slow' | 'full';
-  /** The number of the group's writes that are not yet durable, and the age of the oldest. */
+  /** The number of the group's writes that are not yet durable. */
   readonly pendingWrites: number;
+  /** The age of the oldest of them in milliseconds, or 0. */
   readonly oldest: number;
 }
 
 /** A node's view of one group. Times are in milliseconds. */
 export interface NodeStatus {
+  /** The group that this status describes. */
   readonly group: GroupId;
+  /** This replica's id as a member. */
   readonly id: NodeId;
+  /** The id that the cluster got at its bootstrap. Nodes with different ones do not connect. */
   readonly clusterId: string;
+  /** The id of this node's data directory. */
   readonly storeId: string;
+  /** This replica's role in the current term. Learners and stopped replicas are followers. */
   readonly role: Role;
+  /** The highest term that this replica has seen. */
   readonly term: number;
+  /** The leader of that term. Undefined if none is known, or the group has stopped on this node. */
   readonly leader: NodeId | undefined;
+  /** The address of the last known leader of that term, if it is a member. */
   readonly leaderAddress: string | undefined;
+  /** The last entry that this replica knows to be committed. */
   readonly commitIndex: number;
+  /** The last entry that this replica's app has applied. */
   readonly appliedIndex: number;
+  /** The first entry that the log still has. It is `lastIndex + 1` if the log is empty. */
   readonly firstIndex: number;
+  /** The last entry of the log, which may be neither durable nor committed. */
   readonly lastIndex: number;
+  /** The term of the entry at `lastIndex`. */
   readonly lastTerm: number;
+  /** The last entry that is synced to this node's storage. */
   readonly durableIndex: number;
+  /** The last entry that the newest snapshot or checkpoint covers, or 0 if there is none. */
   readonly snapshotIndex: number;
+  /** The size of the newest snapshot, and the work on the next one. */
   readonly snapshot: SnapshotStatus;
+  /** The cluster version of the configuration in effect. It decides which formats the group may write. */
   readonly clusterVersion: number;
+  /** The members, by the newest configuration in the log. */
   readonly membership: MembershipStatus;
   /** Suspicion of the leader, in phi (Hayashibara et al. 2004). Undefined on the leader, or if no leader is known. */
   readonly phi: number | undefined;
   /** Why the group has stopped on this node, in human-readable form. Undefined while it runs. */
   readonly failure: string | undefined;
+  /** The other members, as this node sees them. */
   readonly peers: readonly PeerStatus[];
-  /** The following fields are undefined if the node does not report them. */
+  /** This node's build. Undefined if the node does not report it. */
   readonly build: BuildStatus | undefined;
-  /** Time since the group started on this node. */
+  /** Time since the group started on this node. Undefined if the node does not report it. */
   readonly uptime: number | undefined;
+  /** The calls that this replica has not settled yet. Undefined if the node does not report them. */
   readonly pending: PendingStatus | undefined;
+  /** Whether the storage keeps up with the group's writes. Undefined if the node does not report it. */
   readonly disk: DiskStatus | undefined;
   /** Settings that differ from their defaults. */
   readonly settings: readonly ChangedSetting[];
@@ -518,10 +575,15 @@ export interface LastMigration {
 
 /** See `ProblemCheck`. Builds before 0.3 send only the name and the text. */
 export interface FailedCheck {
+  /** The name of the check. */
   readonly name: string;
+  /** What is wrong and what to do, in human-readable form. */
   readonly text: string;
+  /** The kind of the problem, which scripts and alerts match. */
   readonly kind?: string;
+  /** An error makes the cluster unhealthy, and a warning does not. */
   readonly severity?: 'error' | 'warning';
+  /** The members to which the host cannot connect because of the problem. */
   readonly peers?: readonly string[];
 }
 
@@ -531,6 +593,7 @@ export interface BackupStatus {
 }
 
 export interface AppVersions {
+  /** The version whose code applies new commands. */
   readonly inForce: number;
   /** The oldest version that this node's snapshot and log may need. */
   readonly oldestNeeded: number;

@@ -3,7 +3,9 @@ import { ClusterVersionError, UnknownEntryError } from './errors.js';
 
 /** An inclusive range of cluster versions. */
 export interface VersionRange {
+  /** The lowest supported cluster version. */
   readonly min: number;
+  /** The highest supported cluster version. */
   readonly max: number;
 }
 

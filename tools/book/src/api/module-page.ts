@@ -1,6 +1,7 @@
 import ts from 'typescript';
 import { documentationOf } from './comments.js';
 import { errorCodeOf } from './error-code.js';
+import { groupExports, NAME_GROUPS, type NameGroup } from './name-groups.js';
 import { signatureOf } from './signature.js';
 import { type Export, publicDeclarations, type Surface } from './surface.js';
 
@@ -20,10 +21,21 @@ function memberBlock(code: string): string {
   return `<pre v-pre>${html.replace(/^((?:static |get |set )*)([\w$.[\]]+)/, '$1<b>$2</b>')}</pre>`;
 }
 
+function linksTo(names: readonly string[]): string {
+  return names.map((name) => `[\`${name}\`](#${name})`).join(', ');
+}
+
+/** The sections follow the source, which has the main exports first. This list is for looking up a name. */
+function indexOf(exports: readonly Export[]): string {
+  const names = exports.map(({ name }) => name).sort((a, b) => a.localeCompare(b, 'en'));
+  return `::: details Exports from A to Z\n${linksTo(names)}\n:::`;
+}
+
 /** Writes the reference of one module as Markdown. Anchors are the exact names, since some differ only in case. */
 export class ModulePage {
   readonly #surface: Surface;
   readonly #exports: readonly Export[];
+  readonly #groups: readonly NameGroup[] | undefined;
   /** The URL of each symbol that has a section in the reference. */
   readonly #links = new Map<ts.Symbol, { readonly name: string; readonly url: string }>();
   /** Types that public signatures use, but that no module exports. */
@@ -32,6 +44,7 @@ export class ModulePage {
   constructor(surface: Surface, module: string) {
     this.#surface = surface;
     this.#exports = surface.modules.get(module) ?? [];
+    this.#groups = NAME_GROUPS[module];
     // This module comes last, so that a link stays on the page if it can.
     for (const [other, exports] of [...surface.modules, [module, this.#exports] as const])
       for (const { name, symbol, deprecation } of exports)
@@ -39,13 +52,13 @@ export class ModulePage {
   }
 
   render(): string {
-    const blocks = [this.#index()];
+    const current = this.#exports.filter(({ deprecation, isLegacy }) => deprecation === undefined && !isLegacy);
+    const blocks = [indexOf(current), ...this.#sections(current)];
     const deprecated: string[] = [];
     const legacy: string[] = [];
     for (const { name, symbol, deprecation, isLegacy } of this.#exports) {
       if (isLegacy) legacy.push(`### ${name}`, ...this.#section(symbol));
-      else if (deprecation === undefined) blocks.push(`## ${name}`, ...this.#section(symbol));
-      else
+      else if (deprecation !== undefined)
         deprecated.push(
           `- \`${name}\`: ${documentationOf(deprecation).replace('**Deprecated:**', '').replaceAll(/\s+/g, ' ')}`,
         );
@@ -59,13 +72,15 @@ export class ModulePage {
     return blocks.filter((block) => block !== '').join('\n\n');
   }
 
-  /** The sections follow the source, which has the main exports first. This list is for looking up a name. */
-  #index(): string {
-    const names = this.#exports.flatMap(({ name, deprecation, isLegacy }) =>
-      deprecation === undefined && !isLegacy ? name : [],
-    );
-    const links = names.sort((a, b) => a.localeCompare(b, 'en')).map((name) => `[\`${name}\`](#${name})`);
-    return `::: details Exports from A to Z\n${links.join(', ')}\n:::`;
+  #sections(exports: readonly Export[]): string[] {
+    const sections = (list: readonly Export[], level: string): string[] =>
+      list.flatMap(({ name, symbol }) => [`${level} ${name}`, ...this.#section(symbol)]);
+    if (this.#groups === undefined) return sections(exports, '##');
+    return [...groupExports(exports, this.#groups)].flatMap(([title, list]) => [
+      `## ${title}`,
+      linksTo(list.map(({ name }) => name)),
+      ...sections(list, '###'),
+    ]);
   }
 
   #section(symbol: ts.Symbol): string[] {
