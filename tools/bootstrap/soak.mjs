@@ -320,6 +320,13 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'runtimes',
+      what: "the README's programs on Bun and Deno, which it installs with npm",
+      command: npm('tools/packaging/test/platforms/runtimes.release.ts'),
+      env: { LOL_RUNTIMES: '1' },
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'images',
       what:
         "builds and runs the images of kvs, lock and the starter, on a rebuilt base instead of Docker Hub's (needs " +

@@ -2,7 +2,8 @@
 // its error, and the unhandled rejection would end all members at once.
 // `handlePromises` covers any error of a promise that a call creates. It cannot see one that a timer or a continuation
 // creates later, so `warnIfUnhandled` covers lol's own errors in those.
-import { promiseHooks } from 'node:v8';
+// Deno does not export `promiseHooks` by name, and such an import would keep all of `lolraft` from loading there.
+import v8 from 'node:v8';
 import { printable, RaftError } from '@lolraft/raft-core/client/internal';
 import { errorMessage, errorStack } from './errors.js';
 
@@ -14,7 +15,7 @@ let isHooked = false;
 
 /** Switching the hook is slow, so all calls of a synchronous batch share it. */
 function hookUntilNextMicrotask(): void {
-  const stop = promiseHooks.onInit((promise) => void created?.push(promise)) as () => void;
+  const stop = v8.promiseHooks.onInit((promise) => void created?.push(promise)) as () => void;
   void Promise.resolve().then(() => {
     isHooked = false;
     stop();
@@ -22,9 +23,10 @@ function hookUntilNextMicrotask(): void {
   isHooked = true;
 }
 
-/** Without the hook, each command would fail. @throws {RaftError} */
+/** Without the hook, each command would fail. Without the watchdog, one could hang its node. @throws {RaftError} */
 export function checkRuntime(): void {
   try {
+    if (process.versions['deno'] !== undefined) throw new Error('Deno cannot limit their time');
     if (!isHooked) hookUntilNextMicrotask();
   } catch (cause) {
     const message = `this runtime cannot run the commands of an app (${errorMessage(cause)}): start the node with Node.js`;

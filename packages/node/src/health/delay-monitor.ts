@@ -1,4 +1,6 @@
 import { randomFill } from 'node:crypto';
+// Without this import, Bun's `performance` has no `eventLoopUtilization`.
+import { performance } from 'node:perf_hooks';
 import { MAX_DISK_WAIT } from '@lolraft/raft-client/internal';
 import type { RaftHost } from '@lolraft/raft-core';
 import type { Check } from './check.js';
