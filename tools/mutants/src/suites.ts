@@ -70,6 +70,11 @@ const CORE: readonly Stage[] = [
   },
   { project: 'packages/raft-core', only: /^consensus\/recovery\b/, sources: /\/recovery\// },
   { project: 'packages/raft-core', only: /^node\/group\/blank\b/, sources: /\/group\/group\.ts$/ },
+  {
+    project: 'packages/raft-core',
+    only: /^consensus\/election\/apply-stall\b/,
+    sources: /\/consensus\/(leadership|election\/(apply-stall|transfer))\.ts$/,
+  },
   { project: 'packages/raft-core', except: /^docs\b/ },
   { project: 'packages/raft-testkit', except: /^sim\/(seeds|determinism)\b/ },
   { project: 'tools/integration', only: /^memory\b/ },
