@@ -7,7 +7,7 @@ import { Net, type NetOptions, voters } from '../../support/net.js';
 const GRACE = 4_000;
 
 function led(ids: string, options?: NetOptions): Net {
-  const net = new Net([...ids], options);
+  const net = new Net(Array.from(ids), options);
   net.elect('a');
   net.advance(3_000);
   return net;
@@ -87,7 +87,7 @@ describe('a leader whose app applies nothing (rule 12)', () => {
   it('stays while it makes progress', () => {
     const net = led('abc');
     hang(net, 'a');
-    net.propose('a', ...'0123456789');
+    net.propose('a', ...Array.from('0123456789'));
     for (let entry = 0; entry < 10; entry++) {
       expect(leaderAfter(net, GRACE / 2)).to.equal('a in term 1');
       net.node('a').applyLimit++;

@@ -273,7 +273,7 @@ describe('a transfer of leadership', () => {
     let prepared = 0;
     const cluster = new SnapshotCluster(ids);
     for (const id of ids)
-      await cluster.start(id, { app: Object.assign(new ListApp(), { prepareHandover: () => void prepared++ }) });
+      await cluster.start(id, { app: Object.assign(new ListApp(), { prepareHandover: () => void (prepared += 1) }) });
     const leader = await cluster.leader();
     const { term } = leader.group.status();
     expect(await leader.group.transferLeadership(leader.id)).to.deep.equal({ leader: leader.id, term });
