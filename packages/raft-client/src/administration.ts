@@ -12,6 +12,14 @@ export interface ChangeOptions extends CallerOptions {
   readonly timeout?: number;
 }
 
+export interface AddReplicaOptions extends CallerOptions {
+  /**
+   * The new number must be above this one. Pass `GroupRemovedError.replica` if the host has had a replica that the
+   * group does not know of.
+   */
+  readonly after?: number | undefined;
+}
+
 export interface TuneOptions extends CallerOptions {
   /** The address of the node to tune. Default: the leader. Only the leader can change group settings. */
   readonly node?: string;

@@ -14,7 +14,7 @@ export {
 export type { BackoffOptions, RaftClientOptions } from './options.js';
 
 // The options of its calls.
-export type { ChangeOptions, RaiseOptions, TuneOptions } from './administration.js';
+export type { AddReplicaOptions, ChangeOptions, RaiseOptions, TuneOptions } from './administration.js';
 export type { CallEnd } from './calls/call.js';
 export type { CallerOptions } from './calls/calls.js';
 export type { ServiceCallOptions, ServiceStreamOptions } from './calls/service-calls.js';

@@ -1,5 +1,6 @@
 import type {
   Acknowledge,
+  AddedReplica,
   ChangedMembership,
   MemberChange,
   NodeId,
@@ -28,11 +29,13 @@ import {
   forwarded,
   groupId,
   READ_OPTIONS,
+  replicaRequest,
   waitFor,
   warnOfUnknownOptions,
 } from '@lolraft/raft-core/client/internal';
 import { AddressBook } from './leader/address-book.js';
 import {
+  type AddReplicaOptions,
   CHANGE_TIMEOUT,
   type ChangeOptions,
   GROUP_PREFIX,
@@ -113,6 +116,7 @@ const PARENTS = new WeakMap<RaftClientOptions, RaftClient>();
 const RAISE_OPTIONS = { ...CALLER_OPTIONS, expected: true };
 const ANY_WRITE_OPTIONS = { ...CALLER_OPTIONS, idempotent: true, place: true };
 const CHANGE_OPTIONS = { ...RAISE_OPTIONS, force: true };
+const ADD_REPLICA_OPTIONS = { ...CALLER_OPTIONS, after: true };
 const TUNE_OPTIONS = { ...RAISE_OPTIONS, node: true };
 const WRITE_OPTIONS = { ...ANY_WRITE_OPTIONS, acknowledge: true };
 const SERVICE_STREAM_OPTIONS = { ...CALLER_OPTIONS, idempotent: true, leader: true, node: true };
@@ -455,6 +459,28 @@ export class RaftClient implements AsyncDisposable {
     const request = { type: 'changeMembership', group: this.#options.group, changes, expected, force } as const;
     const response = await this.#toLeader(request, { ...caller, timeout }, false);
     return { index: response.index };
+  }
+
+  /**
+   * Makes a host a member, also one that has had this group before, and resolves with the number of its replica. Pass
+   * that to `createGroup` on the host, with `initial: 'existing'`. The host is a learner until it has caught up, and
+   * then becomes a voter. This call does not wait for the host.
+   *
+   * It is safe to repeat, and is retried: if the host is a member already, it resolves with that member's number.
+   * @throws {ClusterVersionError} if the group returns to a host below cluster version 5: see `raiseClusterVersion`.
+   * @throws {RaftError} as `changeMembership`. An older build refuses with `InvalidArgumentError`.
+   */
+  async addReplica(
+    host: { readonly id: string; readonly address: string },
+    options: AddReplicaOptions = {},
+  ): Promise<AddedReplica> {
+    warnOfUnknownOptions('RaftClient.addReplica', options, ADD_REPLICA_OPTIONS);
+    const { after, ...caller } = options;
+    const { group } = this.#options;
+    const request = { type: 'changeMembership', group, changes: [], expected: undefined, force: false } as const;
+    const addReplica = replicaRequest(host, after);
+    const { replica = 0, index } = await this.#toLeader({ ...request, addReplica }, caller, true);
+    return { replica, index };
   }
 
   /**

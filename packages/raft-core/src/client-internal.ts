@@ -69,6 +69,7 @@ export { DEFAULT_GROUP, clusterId, groupId, nodeId, storeId } from './model/ids.
 export { MAX_CHUNK_BYTES, MAX_NAMED_GROUPS, MAX_PEER_PAYLOAD_BYTES, NO_GROUP } from './model/messages.js';
 export { REQUIRED, checkOptionNames } from './model/option-names.js';
 export { hostOfReplica, memberId } from './model/replica-ids.js';
+export { replicaRequest } from './model/replica-numbers.js';
 export { checkEnvelopeGroup, parseStoredMemberName, storedMemberName } from './model/replica-names.js';
 export { MAX_SERVICE_NAME } from './model/service-description.js';
 export { copyRequest, mayHaveEffect } from './model/service.js';

@@ -33,6 +33,8 @@ export type {
 export type { ForwardOptions } from './node/calls/forwarder.js';
 export type { PendingCalls } from './node/group/group-driver.js';
 export type {
+  AddedReplica,
+  AddReplicaOptions,
   ChangedMembership,
   ChangeOptions,
   TransferredLeadership,

@@ -43,7 +43,10 @@ export interface Configuration {
   readonly voters: readonly Member[];
   readonly outgoing: readonly Member[];
   readonly learners: readonly Member[];
-  /** Ids of former members (rule 11): the newest `MAX_REMOVED`, oldest first. Absent: none. */
+  /**
+   * Ids of former members (rule 11), oldest first: at most `MAX_REMOVED`, the newest ones and the one with the highest
+   * replica number. Absent: none.
+   */
   readonly removed?: readonly NodeId[];
   /** The removals of these ids, and of members that have returned. Older builds drop this field. */
   readonly removals?: readonly Removal[];

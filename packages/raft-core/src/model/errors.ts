@@ -59,7 +59,8 @@ export type Outcome = 'not_applied' | 'unknown';
  * - `SNAPSHOT_NOT_FOUND`: The snapshot that a tag names does not exist.
  * - `SNAPSHOT_EXISTS`: A snapshot of this name was written before. Names are used once.
  * - `GROUP_NOT_FOUND`: The node does not run this group.
- * - `GROUP_EXISTS`, `GROUP_REMOVED`: A new group needs an id that this host has never had.
+ * - `GROUP_EXISTS`, `GROUP_REMOVED`: A new group needs an id that this host has never had. A removed one returns by
+ *   `addReplica`.
  * - `METHOD_NOT_FOUND`: The node has no such service or method.
  * - `ALREADY_EXISTS`: What the call would create exists already.
  * - `PROTOCOL`: A peer or client has violated the protocol.
@@ -284,14 +285,22 @@ export class GroupExistsError extends RaftError {
   }
 }
 
-/** The group was permanently removed from this host. Its votes and log are gone, so its id cannot be reused. */
+/**
+ * The group was removed from this host, with its votes and log. It is never bootstrapped here again, and returns only
+ * as a new member: see `RaftGroup.addReplica`.
+ */
 export class GroupRemovedError extends RaftError {
-  constructor(group: string) {
+  /** The number of the last replica here, for `AddReplicaOptions.after`. Only present on the host itself. */
+  declare readonly replica?: number;
+
+  constructor(group: string, replica?: number) {
     super(
       'GROUP_REMOVED',
-      `group ${group} was removed from this host, and ids of groups are never used again: ` +
-        `give the new one another id, such as ${group}-2`,
+      `group ${group} was removed from this host. To bring it back, call addReplica with { after: ${replica ?? 0} } ` +
+        "on a member, and create it here with initial 'existing' and the new replica number. " +
+        `Ids of groups are never used again: give a new one another id, such as ${group}-2`,
     );
+    if (replica !== undefined) this.replica = replica;
   }
 }
 

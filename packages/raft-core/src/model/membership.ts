@@ -20,8 +20,18 @@ import { requireClusterVersion } from './versions.js';
 
 /** One operation on the membership. Several can be combined into one change. */
 export type MemberChange =
-  /** A new member, or a learner that becomes a voter. A removed id returns only with a new data directory. */
-  | { readonly type: 'add'; readonly id: NodeId; readonly address: string; readonly role: 'voter' | 'learner' }
+  /**
+   * A new member, or a learner that becomes a voter. A removed id returns only with a new data directory. To bring a
+   * group back to a host that keeps its directory, use `addReplica`.
+   */
+  | {
+      readonly type: 'add';
+      readonly id: NodeId;
+      readonly address: string;
+      readonly role: 'voter' | 'learner';
+      /** @internal A learner that is meant to vote: see `Member.promoting`. Only at the leader, not on the wire. */
+      readonly promoting?: true;
+    }
   | { readonly type: 'remove'; readonly id: NodeId }
   /** A learner becomes a voter, once it has caught up. */
   | { readonly type: 'promote'; readonly id: NodeId }
@@ -122,7 +132,8 @@ class Draft {
         if (known !== undefined && known.address !== change.address)
           throw new InvalidArgumentError(`${id} is a member already, at ${known.address}: move it first`);
         if (change.role === 'voter' && learner?.address === change.address) this.apply({ type: 'promote', id });
-        else this.#add({ id, address: change.address }, change.role === 'voter' ? this.voters : this.learners);
+        else if (change.role === 'voter') this.#add({ id, address: change.address }, this.voters);
+        else this.#add(withPromoting({ id, address: change.address }, change.promoting === true), this.learners);
         return;
       }
       case 'remove':

@@ -1,7 +1,7 @@
 // Rule 11: a removal is final for a data directory. The id can return, with another one.
 import { type Configuration, findMember, MAX_REMOVED, membersOf, type Removal } from './configuration.js';
 import type { NodeId, StoreId } from './ids.js';
-import { isNumbered } from './replica-ids.js';
+import { isNumbered, numberOfReplica } from './replica-ids.js';
 
 /** The cluster version since which a removed id can return. An older build would forget its removal. */
 const RETURNS_SINCE = 7;
@@ -24,7 +24,14 @@ export function recordRemovals(before: Configuration, after: Configuration): Con
     .map((m) => m.id)
     .filter((id) => findMember(after, id) === undefined);
   if (gone.length === 0) return after;
-  return { ...after, removed: [...(after.removed ?? []), ...gone].slice(-MAX_REMOVED) };
+  return { ...after, removed: withinLimit([...(after.removed ?? []), ...gone]) };
+}
+
+/** Drops the oldest ids, except the one with the highest number: the next number must be above it (rule 19). */
+function withinLimit(removed: readonly NodeId[]): NodeId[] {
+  const kept = removed.slice(-MAX_REMOVED);
+  const highest = removed.reduce((a, b) => (numberOfReplica(a) > numberOfReplica(b) ? a : b));
+  return kept.includes(highest) ? kept : [highest, ...kept.slice(1)];
 }
 
 /** The removed ids whose last removal has no time yet. A numbered id needs none, because it never returns. */

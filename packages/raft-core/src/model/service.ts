@@ -206,12 +206,16 @@ export interface ChangeMembershipRequest {
   readonly expected: number | undefined;
   /** Promotes a learner as soon as it has the configuration, and ignores unreachable voters. */
   readonly force: boolean;
+  /** @internal Instead of `changes`: see `RaftGroup.addReplica`. An older build finds no change, and refuses. */
+  readonly addReplica?: { readonly id: NodeId; readonly address: string; readonly after?: number };
 }
 
 /** The configuration of `index` is committed. */
 export interface ChangeMembershipResponse {
   readonly type: 'changeMembership';
   readonly index: number;
+  /** @internal The number that `addReplica` has got. Absent: 0. */
+  readonly replica?: number;
 }
 
 /** Makes the leader transfer leadership to `target` or the best voter (thesis §3.10), and waits for completion. */

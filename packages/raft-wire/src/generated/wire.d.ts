@@ -5834,6 +5834,9 @@ export namespace lol {
             /** Does not wait for learners, and ignores unreachable voters. */
             force: boolean;
 
+            /** Instead of the fields 2 to 4. A node that does not know it finds no change, and rejects the request. */
+            addReplica?: (lol.v1.AddReplica.$Properties|null);
+
             /**
              * Encodes the specified ChangeMembershipRequest message. Does not implicitly {@link lol.v1.ChangeMembershipRequest.verify|verify} messages.
              * @param message ChangeMembershipRequest message or plain object to encode
@@ -5870,6 +5873,9 @@ export namespace lol {
                 /** Does not wait for learners, and ignores unreachable voters. */
                 force?: (boolean|null);
 
+                /** Instead of the fields 2 to 4. A node that does not know it finds no change, and rejects the request. */
+                addReplica?: (lol.v1.AddReplica.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -5880,8 +5886,81 @@ export namespace lol {
               changes?: lol.v1.MemberChange.$Shape[]|null;
               expected?: number|null;
               force?: boolean|null;
+              addReplica?: lol.v1.AddReplica.$Shape|null;
               $unknowns?: Uint8Array[];
             };
+        }
+
+        /**
+         * Properties of an AddReplica.
+         * @deprecated Use lol.v1.AddReplica.$Properties instead.
+         */
+        interface IAddReplica extends lol.v1.AddReplica.$Properties {
+        }
+
+        /**
+         * Adds a node as a learner that is meant to vote, with a replica number that the leader assigns. Does not wait for the
+         * node. If it is a member already, the response has that member's number.
+         */
+        class AddReplica {
+
+            /**
+             * Constructs a new AddReplica.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.AddReplica.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** Without a replica number. */
+            id: string;
+
+            /** AddReplica address. */
+            address: string;
+
+            /** If set, the number is above this one. */
+            after?: (number|null);
+
+            /**
+             * Encodes the specified AddReplica message. Does not implicitly {@link lol.v1.AddReplica.verify|verify} messages.
+             * @param message AddReplica message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.AddReplica.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes an AddReplica message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.AddReplica & lol.v1.AddReplica.$Shape} AddReplica
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.AddReplica & lol.v1.AddReplica.$Shape;
+        }
+
+        namespace AddReplica {
+
+            /** Properties of an AddReplica. */
+            interface $Properties {
+
+                /** Without a replica number. */
+                id?: (string|null);
+
+                /** AddReplica address */
+                address?: (string|null);
+
+                /** If set, the number is above this one. */
+                after?: (number|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of an AddReplica. */
+            type $Shape = lol.v1.AddReplica.$Properties;
         }
 
         /**
@@ -6518,6 +6597,9 @@ export namespace lol {
             /** ChangeMembershipResponse index. */
             index: number;
 
+            /** The number for `add_replica`. */
+            replica: number;
+
             /**
              * Encodes the specified ChangeMembershipResponse message. Does not implicitly {@link lol.v1.ChangeMembershipResponse.verify|verify} messages.
              * @param message ChangeMembershipResponse message or plain object to encode
@@ -6544,6 +6626,9 @@ export namespace lol {
 
                 /** ChangeMembershipResponse index */
                 index?: (number|null);
+
+                /** The number for `add_replica`. */
+                replica?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

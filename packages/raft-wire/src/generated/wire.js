@@ -2528,6 +2528,7 @@ class lol_v1_ChangeMembershipRequest {
     this.changes = [];
     this.expected = null;
     this.force = false;
+    this.addReplica = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -2537,6 +2538,7 @@ class lol_v1_ChangeMembershipRequest {
     if ((v = m.changes) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_MemberChange.encode(v[i], w.uint32(18).fork(), depth + 1).ldelim();
     if ((v = m.expected) != null) w.uint32(24).uint64(v);
     if ((v = m.force) != null && v !== false) w.uint32(32).bool(v);
+    if ((v = m.addReplica) != null) lol_v1_AddReplica.encode(v, w.uint32(42).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2549,6 +2551,39 @@ class lol_v1_ChangeMembershipRequest {
         case 18: m.changes.push(lol_v1_MemberChange.decode(r, r.size(), depth + 1)); break;
         case 24: m.expected = r.uint64(); break;
         case 32: m.force = r.bool(); break;
+        case 42: m.addReplica = lol_v1_AddReplica.decode(r, r.size(), depth + 1, m.addReplica); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_AddReplica {
+  constructor(properties) {
+    this.id = "";
+    this.address = "";
+    this.after = null;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.id) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.address) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.after) != null) w.uint32(24).uint64(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_AddReplica();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.id = r.stringVerify(); break;
+        case 18: m.address = r.stringVerify(); break;
+        case 24: m.after = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2835,12 +2870,14 @@ class lol_v1_PrioritizeMember {
 class lol_v1_ChangeMembershipResponse {
   constructor(properties) {
     this.index = 0;
+    this.replica = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
     if ((v = m.index) != null && v !== 0) w.uint32(8).uint64(v);
+    if ((v = m.replica) != null && v !== 0) w.uint32(16).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2850,6 +2887,7 @@ class lol_v1_ChangeMembershipResponse {
       const tag = r.tag();
       switch (tag) {
         case 8: m.index = r.uint64(); break;
+        case 16: m.replica = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3874,6 +3912,7 @@ const lol_v1 = {
   ReadSnapshotRequest: lol_v1_ReadSnapshotRequest,
   SnapshotPart: lol_v1_SnapshotPart,
   ChangeMembershipRequest: lol_v1_ChangeMembershipRequest,
+  AddReplica: lol_v1_AddReplica,
   MemberChange: lol_v1_MemberChange,
   AddMember: lol_v1_AddMember,
   RemoveMember: lol_v1_RemoveMember,

@@ -12,6 +12,7 @@ import {
   InvalidArgumentError,
   MAX_ADDRESS,
   ProtocolError,
+  replicaRequest,
   storeId,
 } from '@lolraft/raft-core/client/internal';
 import { bounded, present } from '../protobuf/check.js';
@@ -21,6 +22,7 @@ import { cutText } from '../protobuf/text.js';
 import { MAX_ADDRESS_BYTES, MAX_CHANGES, MAX_MEMBERS } from './limits.js';
 import { memberIdFromWire, memberIdToWire } from './member-id.js';
 
+type AddReplica = ReturnType<typeof replicaRequest>;
 type AddedRole = Extract<MemberChange, { type: 'add' }>['role'];
 
 const ADDED_ROLES = new Names<AddedRole, proto.PeerRole>({
@@ -115,6 +117,18 @@ function changeFromProto(m: proto.MemberChange.$Properties): MemberChange {
   }
   // An unknown operation cannot be skipped, because the operations form one change.
   throw new ProtocolError('a change of membership is of no type that this build knows');
+}
+
+/** @throws {InvalidArgumentError} on input that a decoder would reject. */
+export function addReplicaToProto(request: AddReplica): proto.AddReplica.$Properties {
+  const { id, address, after = null } = replicaRequest(request, request.after);
+  return { id, address: checkAddress(address), after };
+}
+
+/** @throws {InvalidArgumentError} on an id or an address that is not valid. */
+export function addReplicaFromProto(m: proto.AddReplica.$Properties): AddReplica {
+  const { id, address } = scalars(m);
+  return replicaRequest({ id, address: checkAddress(address) }, m.after ?? undefined);
 }
 
 function idOf(m: { id?: string | null | undefined }): NodeId {

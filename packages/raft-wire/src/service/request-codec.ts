@@ -14,7 +14,7 @@ import { proto } from '../protobuf/generated.js';
 import { Names } from '../protobuf/names.js';
 import { printable, checkInteger } from '../arguments.js';
 import { memberIdFromWire, memberIdToWire } from './member-id.js';
-import { changesFromProto, changesToProto } from './membership-codec.js';
+import { addReplicaFromProto, addReplicaToProto, changesFromProto, changesToProto } from './membership-codec.js';
 import { wantedFromProto, wantedToProto } from './settings-codec.js';
 
 /** By their numbers on the wire. */
@@ -79,7 +79,8 @@ export function requestToProto(request: Request): RequestFields {
       return { readSnapshot: { group } };
     case 'changeMembership': {
       const { changes, expected = null, force } = request;
-      return { changeMembership: { group, changes: changesToProto(changes), expected, force } };
+      const addReplica = request.addReplica === undefined ? null : addReplicaToProto(request.addReplica);
+      return { changeMembership: { group, changes: changesToProto(changes), expected, force, addReplica } };
     }
     case 'transferLeadership': {
       const { target, keep = null } = request;
@@ -130,13 +131,14 @@ export function requestFromProto(m: RequestFields): Request {
   if (m.readSnapshot) return { type: 'readSnapshot', group: groupId(scalars(m.readSnapshot).group) };
   if (m.changeMembership) {
     const { group, force } = scalars(m.changeMembership);
-    const { expected, changes } = m.changeMembership;
+    const { expected, changes, addReplica } = m.changeMembership;
     return {
       type: 'changeMembership',
       group: groupId(group),
       changes: changesFromProto(changes ?? []),
       expected: expected ?? undefined,
       force,
+      ...(addReplica && { addReplica: addReplicaFromProto(addReplica) }),
     };
   }
   if (m.transferLeadership) {

@@ -25,7 +25,7 @@ export function responseToProto(response: ServiceResponse): ResponseFields {
     case 'takeSnapshot':
       return { takeSnapshot: { index: response.index, size: response.size, erased: response.erased ?? null } };
     case 'changeMembership':
-      return { changeMembership: { index: response.index } };
+      return { changeMembership: { index: response.index, replica: response.replica ?? null } };
     case 'transferLeadership':
       return { transferLeadership: { leader: memberIdToWire(response.leader), term: response.term } };
     case 'tune':
@@ -56,7 +56,10 @@ export function responseFromProto(m: ResponseFields): ServiceResponse {
     const { index, size, erased } = scalars(m.takeSnapshot);
     return { type: 'takeSnapshot', index, size, ...(erased && { erased }) };
   }
-  if (m.changeMembership) return { type: 'changeMembership', index: scalars(m.changeMembership).index };
+  if (m.changeMembership) {
+    const { index, replica } = scalars(m.changeMembership);
+    return { type: 'changeMembership', index, ...(replica > 0 && { replica }) };
+  }
   if (m.transferLeadership) {
     const { leader, term } = scalars(m.transferLeadership);
     return { type: 'transferLeadership', leader: memberIdFromWire(leader), term };

@@ -1,6 +1,7 @@
 import { memberIn } from '../../model/configuration.js';
 import type { NodeId } from '../../model/ids.js';
 import { type ConfigurationChange, promotionGoal } from '../../model/membership.js';
+import { resolveMember } from '../../model/replica-ids.js';
 import { isOutdated } from './builds.js';
 import { AUTOMATIC, beginChange } from './change.js';
 import type { ConsensusState, Leadership } from '../state.js';
@@ -24,7 +25,9 @@ function follows(s: ConsensusState, l: Leadership, id: NodeId): boolean {
 
 /** Whether this leader has already made the change by itself. A caller that retries after a timeout then succeeds. */
 export function isResumed(s: ConsensusState, l: Leadership, change: ConfigurationChange): boolean {
-  if ((change.type !== 'add' && change.type !== 'promote') || l.promoted?.includes(change.id) !== true) return false;
-  const voter = memberIn(s.configuration.voters, change.id);
+  if (change.type !== 'add' && change.type !== 'promote') return false;
+  const id = change.type === 'add' ? change.id : resolveMember(s.configuration.voters, change.id);
+  if (l.promoted?.includes(id) !== true) return false;
+  const voter = memberIn(s.configuration.voters, id);
   return change.type === 'add' ? change.role === 'voter' && voter?.address === change.address : voter !== undefined;
 }

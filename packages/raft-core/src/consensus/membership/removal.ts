@@ -36,7 +36,10 @@ export function isRemovedStore(s: ConsensusState, id: NodeId, store: StoreId | u
 export function checkReturns(s: ConsensusState, goal: Configuration): void {
   for (const id of s.configurations.current.removed)
     if (findMember(goal, id) !== undefined && isRemovedStore(s, id, s.peerStores.get(id)))
-      throw new InvalidArgumentError(`${id} was removed, and runs with its old data directory: give it an empty one`);
+      throw new InvalidArgumentError(
+        `${id} was removed, and runs with its old data directory: give it an empty one. ` +
+          'If it has other groups there, keep the directory, and use addReplica instead',
+      );
 }
 
 /**

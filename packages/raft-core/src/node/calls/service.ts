@@ -106,9 +106,14 @@ export class Service {
       case 'status':
         return Promise.resolve({ type: 'status', status: withCondition(group.status(), this.#condition()) });
       case 'changeMembership': {
-        const { changes, expected, force } = request;
+        const { changes, expected, force, addReplica } = request;
+        const caller = { timeout: context.remaining, signal: context.signal };
+        if (addReplica !== undefined)
+          return group
+            .addReplica(addReplica, { ...caller, after: addReplica.after }, context)
+            .then(({ index, replica }) => ({ type: 'changeMembership', index, replica }));
         return group
-          .changeMembership(changes, { expected, force, timeout: context.remaining, signal: context.signal }, context)
+          .changeMembership(changes, { ...caller, expected, force }, context)
           .then(({ index }) => ({ type: 'changeMembership', index }));
       }
       case 'transferLeadership':

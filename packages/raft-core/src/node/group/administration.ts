@@ -26,6 +26,20 @@ export interface ChangedMembership {
   readonly index: number;
 }
 
+export interface AddReplicaOptions extends CallerOptions {
+  /**
+   * The new number must be above this one. Pass `GroupRemovedError.replica` if the host has had a replica that the
+   * group does not know of.
+   */
+  readonly after?: number | undefined;
+}
+
+/** The host is a member in the committed configuration of `index`. */
+export interface AddedReplica extends ChangedMembership {
+  /** The number of its replica, for `NewGroupOptions.replica`. */
+  readonly replica: number;
+}
+
 export interface TransferredLeadership {
   readonly leader: NodeId;
   readonly term: number;

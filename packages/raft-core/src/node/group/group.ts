@@ -8,6 +8,7 @@ import { InvalidArgumentError, type RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import { copyChanges, type ConfigurationChange, type MemberChange } from '../../model/membership.js';
 import { resolveMember } from '../../model/replica-ids.js';
+import { replicaRequest } from '../../model/replica-numbers.js';
 import {
   copyRequest,
   type NodeStatus,
@@ -19,7 +20,16 @@ import {
 import type { VersionRange } from '../../model/versions.js';
 import type { CallContext } from '../../ports/transport.js';
 import type { SessionTable } from '../../sessions/session-table.js';
-import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './administration.js';
+import { addReplicaAsLeader, retryDuringChanges } from './add-replica.js';
+import type {
+  AddedReplica,
+  AddReplicaOptions,
+  ChangedMembership,
+  ChangeOptions,
+  TransferredLeadership,
+  TuneOptions,
+} from './administration.js';
+import type { MemberOption } from '../bootstrap/bootstrap.js';
 import { errorBeforeStart } from '../calls/bounded-call.js';
 import { noSnapshots, notApplied } from '../calls/call-errors.js';
 import type {
@@ -65,6 +75,7 @@ const SESSION_OPTIONS = { ...CALLER_OPTIONS, acknowledged: true };
 const TUNE_OPTIONS = { ...CALLER_OPTIONS, expected: true };
 const READ_OPTIONS = { ...CALLER_OPTIONS, level: true, room: true };
 const CHANGE_OPTIONS = { ...TUNE_OPTIONS, force: true };
+const ADD_REPLICA_OPTIONS = { ...CALLER_OPTIONS, after: true };
 const WRITE_OPTIONS = { ...CALLER_OPTIONS, session: true, sequence: true, window: true, acknowledge: true };
 
 /** One group on this host, as its callers see it. */
@@ -213,6 +224,38 @@ export class RaftGroup {
     return this.#orForward(this.changeConfiguration(changes, options), origin, (to) =>
       to(request, options).then(({ index }) => ({ index })),
     );
+  }
+
+  /**
+   * Makes a host a member, also one that has had this group before, and resolves with the number of its replica. Pass
+   * that to `createGroup` on the host, with `initial: 'existing'`. The host is a learner until it has caught up, and
+   * then becomes a voter. This call does not wait for the host, only for other changes that are under way.
+   *
+   * It is safe to repeat: if the host is a member already, it resolves with that member's number. A host that the group
+   * has never had gets 0. A later replica has a member id such as `n3.1`.
+   * @throws {ClusterVersionError} if the group returns to a host below cluster version 5: see `raiseClusterVersion`.
+   * @throws {RaftError} as `changeMembership`. An older build refuses with `InvalidArgumentError`.
+   */
+  async addReplica(
+    host: Pick<MemberOption, 'id' | 'address'>,
+    options: AddReplicaOptions = {},
+    origin?: CallContext,
+  ): Promise<AddedReplica> {
+    warnOfUnknownOptions('RaftGroup.addReplica', options, ADD_REPLICA_OPTIONS);
+    const addReplica = replicaRequest(host, options.after);
+    const request = {
+      type: 'changeMembership',
+      group: this.id,
+      changes: [],
+      expected: undefined,
+      force: false,
+    } as const;
+    const attempt = (caller: CallerOptions): Promise<AddedReplica> =>
+      this.#orForward(addReplicaAsLeader(this.#driver, addReplica, caller), origin, (to) =>
+        to({ ...request, addReplica }, caller).then(({ replica = 0, index }) => ({ replica, index })),
+      );
+    // A remote caller retries by itself, so that its calls do not pile up here.
+    return origin === undefined ? retryDuringChanges(this.#driver.host.clock, options, attempt) : attempt(options);
   }
 
   /** Like `changeMembership`, for any kind of change. For group settings, `tune` is simpler. */
@@ -383,7 +426,7 @@ export class RaftGroup {
     return followsLeader(this.#driver) ? this.#driver.comparison.firstUnreported : Infinity;
   }
 
-  /** @internal See `NewGroupOptions.replica`. */
+  /** The number of this replica: see `NewGroupOptions.replica`. */
   get replica(): number {
     return this.#driver.replica;
   }

@@ -51,7 +51,7 @@ export interface HostedGroup {
    * - `removing`: it is being removed, and never runs here again.
    */
   readonly state: 'running' | 'failed' | 'stopped' | 'removing';
-  /** @internal See `NewGroupOptions.replica`. Absent: 0. */
+  /** See `NewGroupOptions.replica`. Absent: 0. */
   readonly replica?: number;
 }
 
@@ -272,7 +272,11 @@ export class HostGroups {
       const former = this.#deps.storage.numberOf(id);
       if (replica <= former) this.#refuseRemoved(id);
       if (this.running.has(id) || this.#stopped.has(id))
-        throw new GroupExistsError(`group ${id} is on this host already: if it does not run, start it`);
+        throw new GroupExistsError(
+          replica > former
+            ? `group ${id} is on this host already, as replica ${former}: remove that before replica ${replica} joins`
+            : `group ${id} is on this host already: if it does not run, start it`,
+        );
       if (this.#removing.has(id)) await this.#finishRemoval(id, call);
       const { write, stored } = await prepareNewGroup(this.#ownerOf(id, replica), configuration, group, options);
       this.#throwIfCancelled(call);
@@ -495,7 +499,7 @@ export class HostGroups {
   }
 
   #refuseRemoved(id: GroupId): void {
-    if (this.#stateOf(id) === 'removed') throw new GroupRemovedError(id);
+    if (this.#stateOf(id) === 'removed') throw new GroupRemovedError(id, this.#deps.storage.numberOf(id));
   }
 
   #throwIfCancelled({ signal }: GroupCallOptions): void {

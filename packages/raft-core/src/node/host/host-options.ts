@@ -30,14 +30,14 @@ export interface GroupOptions {
 export interface NewGroupOptions extends GroupOptions {
   /**
    * `new` bootstraps the group with `members`. `existing` joins a group that other hosts run, and waits until a member
-   * adds this host (see `RaftGroup.changeMembership`).
+   * adds this host (see `RaftGroup.addReplica`).
    */
   readonly initial: 'new' | 'existing';
   /** The initial members: any hosts of the cluster, including this one. Each must get the same list. */
   readonly members?: readonly MemberOption[];
   /**
-   * @internal The number of this replica: 0 by default. A group that was removed from this host can return with
-   * `initial: 'existing'` and a higher number than it had. Add it to the group as `replicaId(host, number)`.
+   * The number that `RaftGroup.addReplica` has assigned to this host. A group that was removed from this host returns
+   * only with such a number, and with `initial: 'existing'`. Default: 0.
    */
   readonly replica?: number;
 }

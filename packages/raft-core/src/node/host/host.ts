@@ -550,7 +550,7 @@ export class RaftHost {
    * Creates a group on this host: either a new group, on each of its initial members, or a replica of a group that
    * runs elsewhere. Resolves when the group runs here. A leader may not be known yet.
    * @throws {GroupExistsError} if the host already has the group, running or not.
-   * @throws {GroupRemovedError} if the group was removed from this host: group ids are never reused.
+   * @throws {GroupRemovedError} if the group was removed from this host, unless it joins with a higher `replica`.
    * @throws {StorageFullError | InvalidArgumentError} Nothing was changed.
    */
   createGroup(id: GroupId | string, options: NewGroupOptions, call: GroupCallOptions = {}): Promise<RaftGroup> {

@@ -10,7 +10,7 @@ export const GROUPS: readonly Mutant[] = [
     'the-name-of-a-removed-group-is-used-again',
     'rule 19',
     'host/host-groups',
-    "if (this.#stateOf(id) === 'removed') throw new GroupRemovedError(id);",
+    "if (this.#stateOf(id) === 'removed') throw new GroupRemovedError(id, this.#deps.storage.numberOf(id));",
     '',
   ),
   core(

@@ -1,0 +1,81 @@
+import { backoff } from '../../internal/backoff.js';
+import { isJoint } from '../../model/configuration.js';
+import { eraOf } from '../../model/era.js';
+import { ChangeInProgressError, NotLeaderError, RaftError } from '../../model/errors.js';
+import { replicaId } from '../../model/replica-ids.js';
+import { nextNumber, presentNumber, type ReplicaRequest } from '../../model/replica-numbers.js';
+import type { Clock } from '../../ports/clock.js';
+import { errorBeforeStart } from '../calls/bounded-call.js';
+import { notApplied } from '../calls/call-errors.js';
+import type { CallerOptions } from '../calls/call-options.js';
+import { waitFor } from '../wait-for.js';
+import type { AddedReplica } from './administration.js';
+import type { GroupDriver } from './group-driver.js';
+
+/** Milliseconds between attempts while another change is under way. */
+const RETRY = { min: 10, max: 500 };
+
+/** The caller's options, with the time that is left at each use. */
+function countDown(clock: Clock, { signal, timeout, credential }: CallerOptions): () => CallerOptions {
+  const start = clock.now();
+  return () => ({ signal, credential, timeout: timeout && timeout - (clock.now() - start) });
+}
+
+/** The leader's side of `RaftGroup.addReplica`. */
+export async function addReplicaAsLeader(
+  driver: GroupDriver,
+  request: ReplicaRequest,
+  caller: CallerOptions,
+): Promise<AddedReplica> {
+  const remaining = countDown(driver.host.clock, caller);
+  requireLeader(driver);
+  // A deposed leader would respond with a member that has been removed since.
+  await confirmLeadership(driver, caller);
+  requireLeader(driver);
+  const { configurations, commitIndex, term } = driver.consensus.state;
+  const { index, configuration } = configurations.current;
+  // The number of an uncommitted member may be rolled back, and assigned again.
+  if (index > commitIndex || isJoint(configuration))
+    throw new ChangeInProgressError('the configuration in effect is not committed yet');
+  const present = presentNumber(configuration, request);
+  if (present !== undefined) return { replica: present, index };
+  const replica = nextNumber(driver.id, configuration, eraOf(term), request);
+  const { id, address } = request;
+  const changed = await driver.administration.change(
+    [{ type: 'add', id: replicaId(id, replica), address, role: 'learner', promoting: true }],
+    { ...remaining(), expected: index },
+  );
+  return { replica, index: changed.index };
+}
+
+function requireLeader({ failure, consensus: { state } }: GroupDriver): void {
+  if (failure !== undefined) throw notApplied(failure);
+  if (state.leadership === undefined) throw new NotLeaderError(state.leaderElsewhere);
+}
+
+/** A linearizable read that does not query the app. */
+function confirmLeadership({ reads, failure }: GroupDriver, { signal, timeout }: CallerOptions): Promise<unknown> {
+  return new Promise((resolve, reject) =>
+    reads.read(new Uint8Array(), { signal, timeout }, failure, { readState: () => undefined, resolve, reject }),
+  );
+}
+
+/** Repeats `attempt` while another change is under way, until the caller gives up. */
+export async function retryDuringChanges<T>(
+  clock: Clock,
+  caller: CallerOptions,
+  attempt: (remaining: CallerOptions) => Promise<T>,
+): Promise<T> {
+  const remaining = countDown(clock, caller);
+  for (let attempts = 1; ; attempts++) {
+    const ended = errorBeforeStart(remaining());
+    if (ended !== undefined) throw ended;
+    try {
+      return await attempt(remaining());
+    } catch (error) {
+      if (!(error instanceof RaftError) || error.code !== 'CHANGE_IN_PROGRESS') throw error;
+    }
+    const pause = backoff(RETRY, attempts, () => clock.random());
+    await waitFor(clock, Math.min(pause, remaining().timeout ?? pause), caller.signal);
+  }
+}
