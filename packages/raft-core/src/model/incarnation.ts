@@ -79,7 +79,8 @@ export function repeatedStart(incarnation: number, history: StartHistory): Start
   return { incarnation: incarnation - nonceOf(incarnation) + nonceOf(last), history };
 }
 
-function nonceOf(incarnation: number): number {
+/** The random part of an incarnation, below 2^20. */
+export function nonceOf(incarnation: number): number {
   return incarnation % NONCE_RANGE;
 }
 

@@ -141,6 +141,8 @@ export interface StoreRefused {
    * term.
    */
   readonly outdated?: boolean;
+  /** @internal The index of the leader's configuration. Absent with `outdated`, and from older builds. */
+  readonly index?: number;
 }
 
 /** The receiver's id was removed. Its group stops, unless the id has returned with this data directory since. */

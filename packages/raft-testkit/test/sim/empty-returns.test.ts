@@ -59,6 +59,30 @@ describe('a member that returns empty', () => {
     await votes(cluster, node);
   });
 
+  it('is not stopped by a late message from its lost disk', async () => {
+    const { cluster, node } = await threeNodes(true);
+    const late = hold(cluster, ['appendReply'], (from) => from === node.id && !node.lost);
+    await write(cluster, 1, 2);
+    await cluster.until('it has responded', () => late.count > 0);
+    startEmpty(node);
+    await votes(cluster, node);
+    late.release();
+    await cluster.pass(1_000);
+    expect(node.group(0)?.failure).to.equal(undefined);
+  });
+
+  it('is not stopped by a late refusal from before its renewal', async () => {
+    const { cluster, node } = await threeNodes(true);
+    let refusals = 0;
+    const late = hold(cluster, ['storeRefused'], () => ++refusals === 2);
+    startEmpty(node);
+    await votes(cluster, node);
+    expect(late.count).to.equal(1);
+    late.release();
+    await cluster.pass(1_000);
+    expect(node.group(0)?.failure).to.equal(undefined);
+  });
+
   it('stays a learner if it was one', async () => {
     const { cluster, leader, node } = await threeNodes(true);
     await change(cluster, { type: 'demote', id: node.id });

@@ -2487,6 +2487,9 @@ export namespace lol {
              */
             outdated: boolean;
 
+            /** The index of the leader's configuration. A receiver that has a later one from this leader ignores the message. */
+            index?: (number|null);
+
             /**
              * Encodes the specified StoreRefused message. Does not implicitly {@link lol.v1.StoreRefused.verify|verify} messages.
              * @param message StoreRefused message or plain object to encode
@@ -2519,6 +2522,9 @@ export namespace lol {
                  * term.
                  */
                 outdated?: (boolean|null);
+
+                /** The index of the leader's configuration. A receiver that has a later one from this leader ignores the message. */
+                index?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

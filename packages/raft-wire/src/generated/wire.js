@@ -1077,6 +1077,7 @@ class lol_v1_StoreRefused {
   constructor(properties) {
     this.term = 0;
     this.outdated = false;
+    this.index = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -1084,6 +1085,7 @@ class lol_v1_StoreRefused {
     let v;
     if ((v = m.term) != null && v !== 0) w.uint32(8).uint64(v);
     if ((v = m.outdated) != null && v !== false) w.uint32(160).bool(v);
+    if ((v = m.index) != null) w.uint32(168).uint64(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1094,6 +1096,7 @@ class lol_v1_StoreRefused {
       switch (tag) {
         case 8: m.term = r.uint64(); break;
         case 160: m.outdated = r.bool(); break;
+        case 168: m.index = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -120,10 +120,12 @@ function decodeBody(m: proto.PeerMessage): PeerMessage {
   }
   if (m.storeRefused) {
     const { term, outdated } = scalars(m.storeRefused);
+    const { index } = m.storeRefused;
     return {
       type: 'storeRefused',
       term: outdated ? term : checkedTerm(term),
       ...(outdated ? { outdated } : undefined),
+      ...(typeof index === 'number' && { index }),
     };
   }
   if (m.memberRemoved) {

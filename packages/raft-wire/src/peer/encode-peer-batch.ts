@@ -92,8 +92,10 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
         heartbeatReply: { term, round, electionTimeoutMin, lacksState, lacksSpace, appliedIndex, rests },
       };
     }
-    case 'storeRefused':
-      return { group, storeRefused: { term: message.term, outdated: message.outdated ?? false } };
+    case 'storeRefused': {
+      const { term, outdated = false, index = null } = message;
+      return { group, storeRefused: { term, outdated, index } };
+    }
     case 'memberRemoved':
       return {
         group,

@@ -161,7 +161,10 @@ const messages: { readonly [K in GroupMessage['type']]: fc.Arbitrary<GroupMessag
     },
     { requiredKeys: ['type', 'term', 'round'] },
   ),
-  storeRefused: fc.record({ type: fc.constant('storeRefused'), term: positive }),
+  storeRefused: fc.record(
+    { type: fc.constant('storeRefused'), term: positive, index: uint53 },
+    { requiredKeys: ['type', 'term'] },
+  ),
   memberRemoved: fc.record({ type: fc.constant('memberRemoved'), term: positive }),
   timeoutNow: fc.record({ type: fc.constant('timeoutNow'), term: positive }),
   readIndexRequest: fc.record({
@@ -408,6 +411,17 @@ export const request: fc.Arbitrary<ServiceRequest | StreamRequest> = fc.oneof(
     expected: optional(uint53),
     force: fc.boolean(),
   }),
+  fc.record({
+    type: fc.constant('changeMembership' as const),
+    group,
+    changes: fc.constant([]),
+    expected: fc.constant(undefined),
+    force: fc.constant(false),
+    addReplica: fc.record(
+      { id: node, address: fc.constant('there'), after: uint53 },
+      { requiredKeys: ['id', 'address'] },
+    ),
+  }),
   fc.record({ type: fc.constant('transferLeadership' as const), group, target: optional(node) }),
   fc.record({
     type: fc.constant('tune' as const),
@@ -582,7 +596,10 @@ export const response: fc.Arbitrary<ServiceResponse> = fc.oneof(
   fc.record({ type: fc.constant('query' as const), index: uint53, value: payload }),
   fc.record({ type: fc.constant('status' as const), status }),
   fc.record({ type: fc.constant('takeSnapshot' as const), index: uint53, size: uint53 }),
-  fc.record({ type: fc.constant('changeMembership' as const), index: uint53 }),
+  fc.record(
+    { type: fc.constant('changeMembership' as const), index: uint53, replica: positive },
+    { requiredKeys: ['type', 'index'] },
+  ),
   fc.record({ type: fc.constant('transferLeadership' as const), leader: node, term: uint53 }),
   fc.record({
     type: fc.constant('session' as const),

@@ -51,7 +51,10 @@ export function refuseStore(s: ConsensusState, l: Leadership, peer: NodeId): boo
   const { index, configuration } = s.configurations.current;
   // A member that is being renewed still has its old store in the outgoing half.
   if (s.commitIndex < l.termStart || index > s.commitIndex || isJoint(configuration)) return false;
-  s.send(peer, { type: 'storeRefused', term: s.term });
+  // After a late message from a lost store, the refusal would reach the store that has replaced it.
+  const connected = s.peerStores.get(peer);
+  if (connected !== undefined && connected === findMember(configuration, peer)?.store) return false;
+  s.send(peer, { type: 'storeRefused', term: s.term, index });
   return true;
 }
 
@@ -86,9 +89,11 @@ export function onStoreRefused(
   s: ConsensusState,
   from: NodeId,
   store: StoreId,
-  { term, outdated }: StoreRefused,
+  { term, outdated, index = Infinity }: StoreRefused,
 ): void {
   if (outdated !== true && term < s.term) return;
+  // The same leader has sent a later configuration since, which may be the renewal. If not, it repeats its refusal.
+  if (s.log.lastTerm === term && s.configurations.current.index > index) return;
   // A copy from before the cluster grew does not know the nodes that have seen its later starts.
   const isUnknown = findMember(s.configuration, from) === undefined && !s.configurations.current.removed.has(from);
   const isNewerMember = outdated === true && isUnknown;

@@ -152,7 +152,7 @@ export class RaftHost {
       this.#outbox.flush();
       this.#disk.kick();
     });
-    this.#requests = new PeerRequests(options.clock, (to, group, message) => {
+    this.#requests = new PeerRequests(options.clock, start.incarnation, (to, group, message) => {
       this.#outbox.add(to, group, message);
       this.#scheduler.ask();
     });

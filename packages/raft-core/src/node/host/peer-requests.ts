@@ -1,8 +1,11 @@
 import type { GroupId, NodeId } from '../../model/ids.js';
+import { nonceOf } from '../../model/incarnation.js';
 import type { PeerRequest, PeerResponse } from '../../model/messages.js';
 import type { MaybePromise } from '../../ports/app.js';
 import type { Clock, Timer } from '../../ports/clock.js';
 import type { PeerIdentity } from '../../ports/transport.js';
+
+const IDS_PER_START = 2 ** 32;
 
 interface OpenRequest {
   readonly to: NodeId;
@@ -17,9 +20,15 @@ export class PeerRequests {
   /** Connected peers that support requests. An older build would close the connection if it received one. */
   readonly #responders = new Map<NodeId, PeerIdentity>();
   readonly #open = new Map<number, OpenRequest>();
-  #lastId = 0;
+  #lastId: number;
 
-  constructor(clock: Clock, send: (to: NodeId, group: GroupId, message: PeerRequest | PeerResponse) => void) {
+  constructor(
+    clock: Clock,
+    incarnation: number,
+    send: (to: NodeId, group: GroupId, message: PeerRequest | PeerResponse) => void,
+  ) {
+    // Each process has ids of its own, so that a late response to an earlier one settles no request of this one.
+    this.#lastId = nonceOf(incarnation) * IDS_PER_START;
     this.#clock = clock;
     this.#send = send;
   }
