@@ -2,6 +2,7 @@ import {
   type ClientTransport,
   InvalidArgumentError,
   jsonCodec,
+  nodeId,
   type RaftApp,
   RaftHost,
   RaftNode,
@@ -94,6 +95,27 @@ describe('against real nodes', function () {
     await using client = new RaftClient({ transport: outside(() => follower), endpoints: ['service'] });
     await Promise.all(Array.from({ length: 50 }, (_, i) => client.write(payload(String(i)))));
     expect(text((await client.read(payload(''))).value).split(' ')).to.have.length(50);
+  });
+
+  it('adds replicas, also through a follower that forwards', async () => {
+    await stop();
+    await start(true);
+    await using client = new RaftClient({ transport: network.client(), endpoints: members.map((m) => m.address) });
+    await client.raiseClusterVersion(5);
+    const { leader } = await client.status();
+    const follower = hosts.find(({ id }) => id !== leader)!.group('main');
+    const [n4, n5] = [
+      { id: 'n4', address: 'mem:n4' },
+      { id: 'n5', address: 'mem:n5' },
+    ];
+    const added = await Promise.all([client.addReplica(n4), follower.addReplica(n5, { after: 2 })]);
+    expect(added.map(({ replica }) => replica)).to.deep.equal([0, 3]);
+    await client.changeMembership([{ type: 'remove', id: nodeId('n4') }]);
+    expect(await client.addReplica(n4)).to.include({ replica: 4 });
+    expect(await follower.addReplica(n4)).to.include({ replica: 4 });
+    expect(await client.addReplica({ ...n4, id: 'n4.4' }).catch((error: unknown) => error)).to.be.instanceOf(
+      InvalidArgumentError,
+    );
   });
 
   it('writes and reads across a leader failure, in order and each write once', async () => {

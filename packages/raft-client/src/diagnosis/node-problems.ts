@@ -139,10 +139,9 @@ function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLea
   if (best !== undefined && isOutside(id, best)) {
     // An endpoint may be a tunnel to a member.
     const text = `${id} does not respond, and is not a member${id === endpoint ? "'s address" : ''}`;
-    return errorOf('notMember', text, byHand(`${DROP}, or start it with an empty directory to add it`), {
-      detail,
-      note: detail,
-    });
+    // The directory of a host with several groups has the data of the others.
+    const start = best.group === DEFAULT_GROUP ? 'start it with an empty directory' : 'start it, and use addReplica';
+    return errorOf('notMember', text, byHand(`${DROP}, or ${start} to add it`), { detail, note: detail });
   }
   const start = 'start it. If it exits or runs already, read its log, and check the network';
   const remedy =

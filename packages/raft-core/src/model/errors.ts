@@ -397,7 +397,9 @@ export class DataLossError extends RaftError {
 /** The node was removed from the cluster. Its id can be added again, but only with a new data directory. */
 export class RemovedError extends RaftError {
   constructor(id: string, isByRecovery = false) {
-    const fate = isByRecovery ? 'may have writes that a recovery has lost: keep it if you need them' : 'may be deleted';
+    const fate = isByRecovery
+      ? 'may have writes that a recovery has lost: keep it if you need them'
+      : 'may be deleted, unless it has other groups';
     super('REMOVED', `${id} was removed from the cluster: it has stopped, and its data directory ${fate}`);
   }
 }

@@ -83,10 +83,18 @@ export function groupLifecycle(surroundings: Surroundings): void {
       expect(again.host.listGroups()).to.deep.equal([{ id: 'main', state: 'running' }]);
       const refused = await failureOf(
         again.host.createGroup('late', { initial: 'existing', app: new Journal() }),
-        'a group whose name is taken for ever',
+        'a removed group without a replica number',
       );
       expect(refused).to.include({ code: 'GROUP_REMOVED' });
-      for (const { host } of [n2, n3]) await ends(host.removeGroup('late'), 'removal');
+
+      await ends(client.raiseClusterVersion(5), 'raise');
+      const { replica } = await ends(client.addReplica(memberOf('n1'), { after: 6 }), 'addReplica');
+      expect(replica).to.equal(7);
+      const back = await again.host.createGroup('late', { initial: 'existing', replica, app: new Journal() });
+      await until(() => back.configuration.voters.some(({ id }) => id === 'n1.7'), 'n1 votes again');
+      expect(JSON.parse(text((await ends(back.read(bytes('')), 'read')).value))).to.deep.equal(written);
+
+      for (const { host } of [again, n2, n3]) await ends(host.removeGroup('late'), 'removal');
       const gone = await failureOf(client.write(bytes('too late')), 'a write to a removed group');
       expect(gone).to.include({ code: 'GROUP_NOT_FOUND', outcome: 'not_applied' });
     } finally {
