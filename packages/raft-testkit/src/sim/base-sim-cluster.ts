@@ -1,4 +1,5 @@
 import {
+  type AddReplicaOptions,
   type CallerOptions,
   type ChangeOptions,
   type CompactionOptions,
@@ -401,6 +402,18 @@ export class BaseSimCluster {
     warnOfUnknownOptions('SimCluster.change', options, CHANGE_OPTIONS);
     const callee = this.#callee(node, group);
     return callee === undefined ? undefined : this.calls.change(callee, changes, options, done);
+  }
+
+  /** @internal Requests a replica on `host`. See `SimCalls.addReplica`. */
+  addReplica(
+    node: SimNode,
+    group: number,
+    host: NodeId,
+    options: AddReplicaOptions,
+    done: (end: CallEnd) => void,
+  ): SimCall | undefined {
+    const callee = this.#callee(node, group);
+    return callee === undefined ? undefined : this.calls.addReplica(callee, host, options, done);
   }
 
   /** Requests a leadership transfer. */

@@ -4,6 +4,7 @@ import {
   type ConsensusOptions,
   type ConsensusState,
   type GroupId,
+  GroupRemovedError,
   type BootstrapSettings,
   type HostLimits,
   type HostOptions,
@@ -285,8 +286,15 @@ export class SimNode {
     };
   }
 
-  /** @internal Creates a group on the running host, unless the host has it or is creating it. */
-  createGroup(index: number, options: Pick<NewGroupOptions, 'initial' | 'members' | 'replica'>): void {
+  /**
+   * @internal Creates a group on the running host, unless the host has it or is creating it.
+   * @param onRemoved If given, the host may refuse a group that it has removed.
+   */
+  createGroup(
+    index: number,
+    options: Pick<NewGroupOptions, 'initial' | 'members' | 'replica'>,
+    onRemoved?: (error: GroupRemovedError) => void,
+  ): void {
     const incarnation = this.#incarnation;
     const ledger = this.#deps.ledgers[index];
     if (incarnation?.host === undefined || ledger === undefined) return;
@@ -303,7 +311,8 @@ export class SimNode {
         },
         (error: unknown) => {
           creating.delete(index);
-          if (process.alive && !(error instanceof StorageFullError))
+          if (error instanceof GroupRemovedError && onRemoved !== undefined) onRemoved(error);
+          else if (process.alive && !(error instanceof StorageFullError))
             this.#recordFailure(incarnation, `does not create ${ledger.group}: ${String(error)}`);
         },
       );

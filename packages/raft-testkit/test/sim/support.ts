@@ -1,8 +1,7 @@
 import type { PeerEnvelope, PeerMessage } from '@lolraft/raft-core';
 import { type CallEnd, type ClusterSettings, type Hold, SimCluster, type SimNode } from '../../src/sim/index.js';
 
-/** A cluster whose nodes have met: one leader, every store bound, all logs equal. */
-export async function settled(settings: Partial<ClusterSettings> = {}): Promise<SimCluster> {
+function newCluster(settings: Partial<ClusterSettings>): SimCluster {
   // Fixed timings, so that the scenarios do not depend on the defaults.
   const consensus = {
     heartbeatInterval: 100,
@@ -10,7 +9,21 @@ export async function settled(settings: Partial<ClusterSettings> = {}): Promise<
     electionTimeoutMax: 2_000,
     ...settings.consensus,
   };
-  const cluster = new SimCluster({ seed: 1, ...settings, consensus });
+  return new SimCluster({ seed: 1, ...settings, consensus });
+}
+
+/** Hosts that run, and have no group yet. */
+export async function emptyHosts(autoRenew: boolean, settings: Partial<ClusterSettings>): Promise<SimCluster> {
+  const cluster = newCluster({ ...settings, groups: 0 });
+  for (const node of cluster.nodes) node.autoRenew = autoRenew;
+  cluster.startAll();
+  await cluster.until('all hosts run', () => cluster.nodes.every(({ host }) => host !== undefined));
+  return cluster;
+}
+
+/** A cluster whose nodes have met: one leader, every store bound, all logs equal. */
+export async function settled(settings: Partial<ClusterSettings> = {}): Promise<SimCluster> {
+  const cluster = newCluster(settings);
   cluster.startAll();
   await agreed(cluster);
   return cluster;

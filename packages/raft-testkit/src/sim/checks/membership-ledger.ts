@@ -1,4 +1,5 @@
 import { findMember, membersOf, type Configuration, type NodeId } from '@lolraft/raft-core';
+import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';
 
 /** Tracks and checks the committed configurations of a group. */
 export class MembershipLedger {
@@ -12,7 +13,11 @@ export class MembershipLedger {
   readonly #removed = new Set<string>();
   /** Each entry has an id and a store. */
   readonly #removedSeats = new Set<string>();
+  /** The highest replica number that each host has had. */
+  readonly #numbers = new Map<string, number>();
   #committed: Configuration | undefined;
+  /** The index of the last committed configuration. */
+  index = 0;
 
   constructor(violate: (rule: string, what: string) => void) {
     this.#violate = violate;
@@ -36,8 +41,21 @@ export class MembershipLedger {
       } else if (store !== undefined && member.store !== store && this.intact.has(store))
         this.#violate('renewal', `configuration ${index} displaces the store of ${id}, which is not lost`);
     }
+    this.#checkNumbers(index, configuration);
     for (const id of removed) this.#removed.add(id);
     this.#committed = configuration;
+    this.index = index;
+  }
+
+  /** Rule 19: a member that joins with a number has a higher one than its host has ever had. */
+  #checkNumbers(index: number, configuration: Configuration): void {
+    for (const { id } of membersOf(configuration)) {
+      const [host, replica] = [hostOfReplica(id), numberOfReplica(id)];
+      if (replica === 0 || (this.#committed && findMember(this.#committed, id)) !== undefined) continue;
+      const highest = this.#numbers.get(host) ?? 0;
+      if (replica <= highest) this.#violate('replica numbers', `configuration ${index} adds ${id} after ${highest}`);
+      this.#numbers.set(host, replica);
+    }
   }
 
   /** Whether the id was ever removed; with `store`, while it was bound to that one. */

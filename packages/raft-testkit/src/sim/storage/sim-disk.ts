@@ -181,7 +181,10 @@ export class SimDisk {
 
   /** Replaces the disk with an empty one. It must not be open. */
   replace(): void {
-    for (const [id, image] of this.#groups) this.#groups.set(id, new GroupImage(id, image));
+    for (const [id, image] of [...this.#groups, ...this.#removedImages])
+      this.#groups.set(id, new GroupImage(id, image));
+    this.#removedImages.clear();
+    this.#removed.clear();
     this.identity = undefined;
     this.notes = undefined;
     this.#opened = 0;

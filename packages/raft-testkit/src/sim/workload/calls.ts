@@ -1,7 +1,9 @@
 import {
+  type AddReplicaOptions,
   type CallerOptions,
   type ChangeOptions,
   type ConfigurationChange,
+  findMember,
   type NodeId,
   RaftError,
   type SessionOperation,
@@ -10,6 +12,7 @@ import {
   type ApplyOptions,
   type WriteOptions,
 } from '@lolraft/raft-core';
+import { replicaId } from '@lolraft/raft-core/internal';
 import type { Ledger } from '../checks/ledger.js';
 import {
   decodeResponse,
@@ -251,6 +254,27 @@ export class SimCalls {
     callee.process.input(() => {
       callee.group.changeConfiguration(changes, options).then(({ index }) => {
         settle({ type: 'ok', index, response: undefined, value: 0 });
+      }, failWith(settle));
+    });
+    return call;
+  }
+
+  /**
+   * @internal Adds a replica, whose number is the `value`. On success, checks that it is a member in a configuration
+   * that is committed, and not older than the call.
+   */
+  addReplica(callee: Callee, host: NodeId, options: AddReplicaOptions, done: (end: CallEnd) => void): SimCall {
+    const { group, ledger, process } = callee;
+    const call = this.#begin(callee, 'administration', undefined, 0);
+    const floor = ledger.membership.index;
+    const settle = this.#settler(callee, call, done, () => undefined);
+    process.input(() => {
+      group.addReplica({ id: host, address: `sim:${host}` }, options).then(({ index, replica }) => {
+        const { commitIndex, configurations } = group.consensusState;
+        const id = replicaId(host, replica);
+        if (index < floor || index > commitIndex || !findMember(configurations.at(index).configuration, id))
+          ledger.violate('replica numbers', `${id} is wrongly reported as a member in configuration ${index}`);
+        settle({ type: 'ok', index, response: undefined, value: replica });
       }, failWith(settle));
     });
     return call;

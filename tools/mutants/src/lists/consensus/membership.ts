@@ -612,4 +612,80 @@ const NODES: readonly Mutant[] = [
   ),
 ];
 
-export const MEMBERSHIP: readonly Mutant[] = [...CHANGES, ...REMOVAL, ...TRANSFER, ...NODES];
+/** Faults in the return of a group to a host. */
+const RETURNS: readonly Mutant[] = [
+  model(
+    'a-host-that-was-removed-gets-the-number-0',
+    'rule 19',
+    'replica-numbers',
+    'removed.every((each) => hostOfReplica(each) !== id)',
+    'removed.length >= 0',
+  ),
+  model(
+    'a-forgotten-host-gets-the-number-0',
+    'rule 19',
+    'replica-numbers',
+    'era > 0 || removed.length >= MAX_REMOVED',
+    'era > 0 || removed.length > MAX_REMOVED',
+  ),
+  model(
+    'the-number-of-a-removed-replica-is-assigned-again',
+    'rule 19',
+    'replica-numbers',
+    '...removed].map(numberOfReplica)',
+    '].map(numberOfReplica)',
+  ),
+  model(
+    'a-recovered-group-assigns-lost-numbers-again',
+    'rule 19',
+    'replica-numbers',
+    'era * NUMBERS_PER_ERA,',
+    '0 * NUMBERS_PER_ERA,',
+  ),
+  model('a-number-is-not-above-that-of-the-host', 'rule 19', 'replica-numbers', 'after ?? 0) + 1', '0) + 1'),
+  model(
+    'the-highest-replica-number-is-forgotten',
+    'rule 19',
+    'removals',
+    'kept.includes(highest) ? kept',
+    'kept.length > 0 ? kept',
+  ),
+  driver(
+    'a-deposed-leader-reports-a-replica',
+    'rule 19',
+    'group/add-replica',
+    'await confirmLeadership(driver, caller);',
+    'void confirmLeadership;',
+  ),
+  driver(
+    'an-uncommitted-replica-is-reported',
+    'rule 19',
+    'group/add-replica',
+    'index > commitIndex || isJoint',
+    'commitIndex < 0 || isJoint',
+  ),
+  driver('an-added-replica-is-never-promoted', 'rule 19', 'group/add-replica', ', promoting: true }', ' }'),
+  driver(
+    'a-late-response-settles-a-request-of-the-next-process',
+    'rule 19',
+    'host/peer-requests',
+    'nonceOf(incarnation) * IDS_PER_START',
+    '0 * nonceOf(incarnation) * IDS_PER_START',
+  ),
+  core(
+    'a-lost-store-gets-its-successor-refused',
+    'rule 19',
+    'identity/identity',
+    'connected !== undefined && connected ===',
+    "connected === '' && connected ===",
+  ),
+  core(
+    'a-late-refusal-stops-a-renewed-member',
+    'rule 19',
+    'identity/identity',
+    's.configurations.current.index > index) return;',
+    's.configurations.current.index > index + 1e9) return;',
+  ),
+];
+
+export const MEMBERSHIP: readonly Mutant[] = [...CHANGES, ...REMOVAL, ...RETURNS, ...TRANSFER, ...NODES];
