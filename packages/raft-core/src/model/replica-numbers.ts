@@ -21,7 +21,7 @@ export interface ReplicaRequest {
 
 /** @throws {InvalidArgumentError} */
 export function replicaRequest(
-  host: { readonly id: string; readonly address: string },
+  host: { readonly id: string; readonly address: string } | undefined,
   after: number | undefined,
 ): ReplicaRequest {
   if (typeof host?.address !== 'string') throw new InvalidArgumentError('addReplica needs a host as { id, address }');
