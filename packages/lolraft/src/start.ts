@@ -62,7 +62,12 @@ export function start(options: { readonly app: unknown }): ReturnType<typeof sta
 async function startAnyApp(options: {
   readonly app: unknown;
 }): Promise<DeclaredNode<DeclaredApp> | ShardedNode<StartableApp> | RaftAppNode<unknown, unknown> | AppNode<App>> {
-  const { app, shards, dev = false }: Partial<Record<'app' | 'shards' | 'dev', unknown>> = { ...options };
+  const input: Partial<Record<'app' | 'shards' | 'groups' | 'dev', unknown>> = { ...options };
+  const { app, shards, groups, dev = false } = input;
+  if (groups !== undefined && !isFactory(app))
+    throw new InvalidArgumentError(
+      'the option groups needs a function that makes a RaftApp as app. To split a declared app, use shardApp',
+    );
   if (typeof dev !== 'boolean') throw new InvalidArgumentError('dev must be true or false');
   if (isDeclaredApp(app) || isShardedApp(app)) checkRuntime();
   if (dev) return await startDevelopment(options as DevStartOptions<DeclaredApp>);

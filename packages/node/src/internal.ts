@@ -1,5 +1,6 @@
 // What `start` and the `serve` commands share. Not a public API: any release may change it.
 export { isSqliteFile, openBackup, verifyBackup, verifyBackupBytes } from './backup/restore-source.js';
+export { renumber } from './backup/renumber.js';
 export { RESTORE_FOLDER } from './backup/restore-files.js';
 export { bucketOf, checkArchive, isArchive, openArchive, type OpenBucket } from './archive/location.js';
 export { type CheckedBackup, checkRestoreEarly, readBackup, type RestoreTarget } from './archive/options.js';

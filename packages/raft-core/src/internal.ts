@@ -39,6 +39,7 @@ export {
   parseEnvelopeGroup,
   parseStoredGroupName,
   parseStoredMemberName,
+  refuseStoredName,
   storedGroupName,
   storedMemberName,
 } from './model/replica-names.js';

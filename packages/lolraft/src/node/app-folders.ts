@@ -12,6 +12,8 @@ import { dataDirectoryOf } from './stores.js';
 export class AppFolders {
   /** For the instance that serves. */
   readonly state: string;
+  /** Contains the folders of the other groups. */
+  readonly groups: string;
   /** Undefined if the storage is in memory. */
   readonly #dataDirectory: string | undefined;
 
@@ -21,6 +23,7 @@ export class AppFolders {
       this.#dataDirectory === undefined
         ? path.join(tmpdir(), `lolraft-${randomUUID()}`)
         : path.join(this.#dataDirectory, 'state', DEFAULT_GROUP);
+    this.groups = this.#dataDirectory === undefined ? `${this.state}-groups` : path.dirname(this.state);
   }
 
   /** For one step of a restore. The caller deletes it. */
@@ -38,7 +41,7 @@ export class AppFolders {
     openApp: (folder: string) => MaybePromise<T>,
     inspect?: (app: T['app']) => unknown,
   ): Promise<void> {
-    const folder = this.scratch('state');
+    const folder = this.scratch(`state-${randomUUID()}`);
     let trial: T | undefined;
     try {
       trial = await openApp(folder);
@@ -52,6 +55,7 @@ export class AppFolders {
 
   /** Deletes the state of a node whose storage is in memory. */
   async removeTemporary(): Promise<void> {
-    if (this.#dataDirectory === undefined) await rm(this.state, { recursive: true, force: true });
+    if (this.#dataDirectory !== undefined) return;
+    for (const folder of [this.state, this.groups]) await rm(folder, { recursive: true, force: true });
   }
 }

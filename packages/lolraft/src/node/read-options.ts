@@ -30,6 +30,7 @@ import {
 } from '@lolraft/raft-core/internal';
 import type { TlsOptions } from '@lolraft/transport-ws';
 import { checkClusterName } from '../cluster-check.js';
+import { checkGroupName } from '../groups/names.js';
 import { idOf } from './network.js';
 import { type CheckedOptions, isManual, type NodeOptions } from './options.js';
 import { dataDirectoryOf } from './stores.js';
@@ -38,6 +39,7 @@ import { dataDirectoryOf } from './stores.js';
 interface AppOptions {
   readonly app: unknown;
   readonly shards?: unknown;
+  readonly groups?: readonly string[] | undefined;
   readonly dev?: boolean | undefined;
 }
 
@@ -131,6 +133,9 @@ const RULES: Rules = {
   onError: rule('a function', (value) => typeof value === 'function'),
   // The sharded app checks the contents.
   shards: rule('an object, such as { replicas: 3 }', (value) => typeof value === 'object'),
+  groups: refined(rule<readonly string[]>("a list of names, such as ['eu', 'us']", Array.isArray), (names) =>
+    names.forEach(checkGroupName),
+  ),
   sqlite: lenient(rule("the name of a module, such as 'node:sqlite'", (value) => typeof value === 'string')),
   http: refined(rule<number | string>('host:port or a port', isPortOrText), (value) => listenAddress(String(value))),
   statusPage: aBoolean,
@@ -145,7 +150,7 @@ const RULES: Rules = {
  */
 export function readStartOptions<Input extends Partial<Record<keyof Rules | 'log', unknown>>>(
   input: (Input & Record<Exclude<keyof Input, keyof Rules | 'log'>, never>) | undefined,
-): CheckedOptions & { readonly app: Input['app'] } {
+): CheckedOptions & Pick<AppOptions, 'groups'> & { readonly app: Input['app'] } {
   const log = readLog(input?.log, (line) => console.error(`${String(input?.id)}: ${line}`));
   const rules: OptionRules<NodeOptions & AppOptions, CheckedOptions & AppOptions> = { ...RULES, log: () => log };
   const options = { ...readOptions('start', input, rules, { warn: log, only: true }), log };

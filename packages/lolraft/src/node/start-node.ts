@@ -46,6 +46,9 @@ export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'rest
   readonly overview?: AppParts['overview'];
   readonly lastMigration?: AppParts['lastMigration'];
   readonly replicatesChanges?: AppParts['replicatesChanges'];
+  readonly services?: AppParts['services'];
+  /** Called once the host listens. Returns what a shutdown calls before the host closes. */
+  readonly attach?: () => Promise<() => void>;
 }
 
 /** Errors that come from the app, so the read has reached it. */
@@ -99,14 +102,21 @@ export async function startNode<C, R, Q, A>(
         services: (host) => [
           ...(typeof services === 'function' ? services(RaftNode.of(host, codec)) : services),
           ...(app.servicesToMount ?? []),
+          ...(lifecycle.services?.(host) ?? []),
         ],
-        attach: (host) =>
-          snapshotsOnClose(
+        async attach(host) {
+          const takeSnapshots = snapshotsOnClose(
             host,
             options,
             (group) =>
               group.id === DEFAULT_GROUP && lifecycle.wantsSnapshotOnClose?.(group.status().appliedIndex) === true,
-          ),
+          );
+          const detach = await lifecycle.attach?.();
+          return () => {
+            detach?.();
+            return takeSnapshots();
+          };
+        },
       };
     },
     close: async () => lifecycle.close?.(),

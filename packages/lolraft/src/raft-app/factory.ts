@@ -4,9 +4,12 @@ import { hasMethods } from '@lolraft/raft-core/internal';
 
 /** What belongs to one instance of a `RaftApp`. */
 export interface RaftAppContext {
+  /** The group of this instance: `main`, unless the node has the option `groups`. */
+  readonly group: string;
   /**
    * The folder for the files of this instance, which is created when you read this property. The instance that serves
-   * gets `state/main` in the node's folder. Those of a restore get a temporary one.
+   * `main` gets `state/main` in the node's folder. That of another group gets a folder beside it, which is deleted with
+   * its replica. Those of a restore get a temporary one.
    */
   readonly folder: string;
   /** Registers a function that closes a resource after the last call to this instance. The latest runs first. */
@@ -15,7 +18,8 @@ export interface RaftAppContext {
 
 /**
  * Makes an instance of the app, with a state of its own. A node calls it once it knows its cluster, and before that to
- * replay or verify a backup. It closes each instance before it makes the next. Without a `codec`, calls take bytes.
+ * replay or verify a backup. It closes each instance of a group before it makes the next. Without a `codec`, calls take
+ * bytes.
  */
 export type RaftAppFactory<C = Uint8Array, R = Uint8Array, Q = C, A = R> = (
   context: RaftAppContext,
@@ -47,6 +51,7 @@ export function refuseClass(factory: RaftAppFactory<unknown, unknown>): void {
 /** @throws {InvalidArgumentError} or the error of the factory. Its cleanups have run then. */
 export async function openInstance<C, R, Q, A>(
   factory: RaftAppFactory<C, R, Q, A>,
+  group: string,
   folder: string,
 ): Promise<Instance<C, R, Q, A>> {
   const cleanups: (() => unknown)[] = [];
@@ -59,6 +64,7 @@ export async function openInstance<C, R, Q, A>(
   };
   try {
     const app = await factory({
+      group,
       // An app without files must also run where nothing can be written.
       get folder() {
         mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -83,5 +89,7 @@ function checkInstance(app: RaftApp): void {
         'Pass the result of defineApp without a function',
     );
   if (inUse.has(app))
-    throw new InvalidArgumentError('the function app has returned the RaftApp of another node: make one at each call');
+    throw new InvalidArgumentError(
+      'the function app has returned the RaftApp of another node or group: make one at each call',
+    );
 }

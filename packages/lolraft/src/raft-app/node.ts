@@ -1,4 +1,7 @@
-import type { RaftNode } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type HostedGroup, InvalidArgumentError, type RaftNode } from '@lolraft/raft-core';
+import type { Groups } from '../groups/groups.js';
+import { openGroups } from '../groups/open-groups.js';
+import type { CreateGroupOptions, GroupChangeOptions } from '../groups/options.js';
 import { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import type { NodeHealth } from '../node/start-host.js';
@@ -9,6 +12,11 @@ import { type Instance, openInstance, type RaftAppFactory } from './factory.js';
 export interface RaftAppStartOptions<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends NodeOptions {
   /** Makes a `RaftApp`, such as `() => typedApp(new Counter(), codec)`. */
   readonly app: RaftAppFactory<C, R, Q, A>;
+  /**
+   * For a `RaftApp`: runs further groups beside `main`, each with a log and an instance of `app`. All stored groups
+   * start again. Those in this list are created once all nodes run; it may be empty. Default: only `main` runs.
+   */
+  readonly groups?: readonly string[] | undefined;
 }
 
 /** A running node of a `RaftApp`, and a client of its cluster. You can call any node. */
@@ -16,12 +24,14 @@ export class RaftAppNode<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends R
   /** The underlying Raft node, for its status, events and members. */
   readonly raft: RaftNode<C, R, Q, A>;
   readonly #node: RunningNode<C, R, Q, A>;
+  readonly #groups: Groups | undefined;
 
   /** @internal Use `start`. */
-  constructor(node: RunningNode<C, R, Q, A>) {
+  constructor(node: RunningNode<C, R, Q, A>, groups: Groups | undefined) {
     super(node.client, node.codec);
     this.raft = node.raft;
     this.#node = node;
+    this.#groups = groups;
   }
 
   get id(): string {
@@ -43,26 +53,86 @@ export class RaftAppNode<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends R
     return this.#node.metrics();
   }
 
+  /** The groups that this node stores, with `main`. */
+  listGroups(): HostedGroup[] {
+    return this.raft.host.listGroups();
+  }
+
+  /**
+   * Creates a group, unless a node of the cluster has it or has removed it. A new group needs a response from every
+   * node. Its other members then create their replicas by themselves. It is safe to call on each node, at each start.
+   * @returns Whether this node has a replica now.
+   * @throws {UnavailableError} that names the node which it has waited for.
+   * @throws {RaftError} or the error of the function `app`.
+   */
+  async createGroup(id: string, options?: CreateGroupOptions): Promise<boolean> {
+    return await this.#requireGroups().create(id, options);
+  }
+
+  /**
+   * Gives this node a replica of a group that runs on others, also if it has had one before. Resolves once it votes.
+   * It is safe to repeat. Default timeout: 10 minutes.
+   * @throws {RaftError} or the error of the function `app`. After a timeout, the replica may still catch up and vote.
+   */
+  async joinGroup(id: string, options?: GroupChangeOptions): Promise<void> {
+    await this.#requireGroups().join(id, options);
+  }
+
+  /**
+   * Takes this node out of a group, and then deletes its replica. The group continues on its other members. It is safe
+   * to repeat. Default timeout: 10 minutes.
+   * @throws {RaftError} The replica is kept then.
+   */
+  async leaveGroup(id: string, options?: GroupChangeOptions): Promise<void> {
+    await this.#requireGroups().leave(id, options);
+  }
+
+  /**
+   * Deletes this node's replica, and changes no membership. To end a group, call it on each member. Its name cannot
+   * be used again in this cluster.
+   * @throws {GroupNotFoundError} if no node that responds knows the group.
+   */
+  async removeGroup(id: string): Promise<void> {
+    await this.#requireGroups().remove(id);
+  }
+
   /** Hands leadership to another node if this one leads, and stops this node. */
   override close(): Promise<void> {
     return this.#node.close();
+  }
+
+  #requireGroups(): Groups {
+    if (this.#groups !== undefined) return this.#groups;
+    throw new InvalidArgumentError('this node runs only main: pass the option groups to start, such as groups: []');
   }
 }
 
 /** `start` for the factory of a `RaftApp`. */
 export async function startRaftApp<C, R, Q, A>(
-  options: CheckedOptions & Pick<RaftAppStartOptions<C, R, Q, A>, 'app'>,
+  options: CheckedOptions & Pick<RaftAppStartOptions<C, R, Q, A>, 'app' | 'groups'>,
 ): Promise<RaftAppNode<C, R, Q, A>> {
   const folders = new AppFolders(options);
-  const openApp = (folder: string): Promise<Instance<C, R, Q, A>> => openInstance(options.app, folder);
+  const openApp = (folder: string): Promise<Instance<C, R, Q, A>> => openInstance(options.app, DEFAULT_GROUP, folder);
+  let groups: Groups | undefined;
   let serving: Instance<C, R, Q, A> | undefined;
   const node = await startNode(async () => (serving = await openApp(folders.state)).app, options, {
     openApp,
     checkBackup: (backup) => folders.tryBackup(backup, openApp),
+    services(host) {
+      if (options.groups === undefined) return [];
+      groups = openGroups(host, options, folders, (id, folder) => openInstance(options.app, id, folder));
+      return [groups.service];
+    },
+    async attach() {
+      await groups?.startStored();
+      return () => groups?.abort();
+    },
     async close() {
+      await groups?.close();
       await serving?.close();
       await folders.removeTemporary();
     },
   });
-  return new RaftAppNode(node);
+  groups?.begin(node.client, node.network.members);
+  return new RaftAppNode(node, groups);
 }

@@ -87,7 +87,7 @@ export class BootstrapWriter {
  */
 export function initialConfigurationOf(
   name: string,
-  { initial, members = [], restore }: NewGroupOptions,
+  { initial, members = [], restore, clusterVersion }: NewGroupOptions,
   { id, transport }: CheckedHostOptions,
   settings: GroupOptions['settings'],
 ): Configuration {
@@ -103,7 +103,7 @@ export function initialConfigurationOf(
   if (restore !== undefined && members.length > 1 && !isBootstrapRecord(members))
     throw new InvalidArgumentError(`restore group ${name} on one host, and add the others as members`);
   checkAddresses(id, members, transport);
-  return configuration;
+  return clusterVersion === undefined ? configuration : { ...configuration, clusterVersion };
 }
 
 /** The number of a new replica. @throws {InvalidArgumentError} */

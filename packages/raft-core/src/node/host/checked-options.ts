@@ -55,6 +55,7 @@ const ANY_GROUP_OPTIONS: OptionNames<GroupOptions & Partial<NewGroupOptions>> = 
   initial: true,
   members: true,
   replica: true,
+  clusterVersion: true,
 };
 
 type Input = HostOptions & { readonly services?: Mounting<unknown> | undefined };

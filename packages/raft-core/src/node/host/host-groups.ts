@@ -62,6 +62,8 @@ export interface GroupCallOptions {
   readonly signal?: AbortSignal;
   /** @internal `createGroup` resolves while a sole voter still listens for an older cluster. */
   readonly whileListening?: boolean;
+  /** @internal `removeGroup` also records the removal of a group that this host does not have. */
+  readonly evenIfAbsent?: boolean;
 }
 
 /** The dependencies that a host provides to its groups. */
@@ -248,6 +250,10 @@ export class HostGroups {
     });
   }
 
+  removedReplica(id: GroupId): number | undefined {
+    return this.#stateOf(id) === 'removed' ? this.#deps.storage.numberOf(id) : undefined;
+  }
+
   /** Stops all groups and aborts their pending operations. */
   close(): void {
     this.#isClosed = true;
@@ -335,7 +341,7 @@ export class HostGroups {
         this.#removing.set(id, this.#stopped.get(id));
         this.#stopped.delete(id);
       }
-      if (!this.#removing.has(id)) throw new GroupNotFoundError(id);
+      if (!this.#removing.has(id) && call.evenIfAbsent !== true) throw new GroupNotFoundError(id);
       await this.#finishRemoval(id, call);
     });
   }

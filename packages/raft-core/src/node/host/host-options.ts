@@ -40,6 +40,8 @@ export interface NewGroupOptions extends GroupOptions {
    * only with such a number, and with `initial: 'existing'`. Default: 0.
    */
   readonly replica?: number;
+  /** @internal The cluster version that a new group begins with. Each initial member must support it. */
+  readonly clusterVersion?: number;
 }
 
 export interface HostOptions {

@@ -72,7 +72,7 @@ export interface MountingHostOptions extends HostOptions {
   readonly services?: Mounting<RaftHost>;
 }
 
-const GROUP_CALL_OPTIONS = { signal: true, whileListening: true };
+const GROUP_CALL_OPTIONS = { signal: true, whileListening: true, evenIfAbsent: true };
 
 /**
  * One node: a transport, a storage and any number of groups. Inputs step the groups' consensus immediately. Their
@@ -613,6 +613,11 @@ export class RaftHost {
   removeGroup(id: GroupId | string, call: GroupCallOptions = {}): Promise<void> {
     warnOfUnknownOptions('RaftHost.removeGroup', call, GROUP_CALL_OPTIONS);
     return this.#groups.remove(id, call);
+  }
+
+  /** @internal The number of the last replica of a group that was removed from this host, and has not returned. */
+  removedReplica(id: GroupId): number | undefined {
+    return this.#groups.removedReplica(id);
   }
 
   status(): NodeStatus[] {

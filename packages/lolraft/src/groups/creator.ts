@@ -1,0 +1,145 @@
+import type { Log } from '@lolraft/node';
+import {
+  AbortedError,
+  GroupExistsError,
+  type GroupId,
+  InvalidArgumentError,
+  type MemberOption,
+  type RaftHost,
+  RESTORE_GAP,
+  type RestoreSource,
+} from '@lolraft/raft-core';
+import { REPLICA_IDS_SINCE } from '@lolraft/raft-core/internal';
+import { type Decision, decide, newestMembership, recordOf } from './decide.js';
+import type { CreateGroupOptions } from './options.js';
+import type { Replicas } from './replicas.js';
+import {
+  mainMembership,
+  type Membership,
+  type Report,
+  reportOf,
+  type Survey,
+  survey,
+  type SurveyDeps,
+} from './survey.js';
+
+/** Why a node is to get a replica. */
+export type Request =
+  /** A call of `createGroup`. */
+  | ({ readonly type: 'call' } & Pick<CreateGroupOptions, 'members' | 'restore'>)
+  /** The option `groups` names it. */
+  | { readonly type: 'option' }
+  /** A peer has sent a message for it. That never bootstraps a group. */
+  | { readonly type: 'message' };
+
+/** Whether this node has a replica, or why the attempt has to be repeated. */
+export type Attempt = boolean | { readonly reason: string };
+
+interface CreatorDeps extends Omit<SurveyDeps, 'signal'> {
+  readonly host: RaftHost;
+  readonly replicas: Replicas;
+  /** The running attempts of this node, by group: see `Report.attempt`. */
+  readonly attempts: Map<GroupId, string>;
+  readonly openBackup: (id: GroupId, file: string, signal: AbortSignal) => Promise<RestoreSource>;
+  readonly log: Log;
+}
+
+/** Creates the replicas of new groups, and those that a node lacks, by the rules of `decide.ts`. */
+export class ReplicaCreator {
+  readonly #deps: CreatorDeps;
+
+  constructor(deps: CreatorDeps) {
+    this.#deps = deps;
+  }
+
+  /** Only one attempt for a group may run at a time. @throws {RaftError} or the error of the app's factory. */
+  async attempt(id: GroupId, request: Request, signal: AbortSignal): Promise<Attempt> {
+    const { host, replicas, attempts } = this.#deps;
+    const { members, restore } = request.type === 'call' ? request : {};
+    if (replicas.find(id) !== undefined || host.removedReplica(id) !== undefined) {
+      if (restore !== undefined) this.#skipRestore(id, restore, await this.#reports(id, signal));
+      return replicas.find(id) !== undefined;
+    }
+    const main = mainMembership(host);
+    const ids = restore === undefined ? members : [host.id];
+    const description = JSON.stringify([main.index, ids && [...ids].sort(), restore !== undefined]);
+    if (request.type !== 'message') attempts.set(id, description);
+    try {
+      const own = reportOf(host, id, attempts.get(id));
+      const found = await survey({ ...this.#deps, signal }, id, main, own);
+      if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+      const decision = decide(found, own);
+      if (decision.type === 'wait') return decision;
+      if (decision.type !== 'unused') return await this.#follow(id, request, decision, found);
+      const record = recordOf(initialMembersOf(main, ids));
+      if (!record.some((member) => member.id === host.id) || !this.#mayBootstrap(id, request, main)) return false;
+      await this.#bootstrap(
+        id,
+        record,
+        restore === undefined ? undefined : await this.#deps.openBackup(id, restore, signal),
+      );
+      return true;
+    } finally {
+      attempts.delete(id);
+    }
+  }
+
+  /** Whether a node that responds has the group, or has removed it. */
+  async isKnown(id: GroupId, signal: AbortSignal): Promise<boolean> {
+    return (await this.#reports(id, signal)).some(({ state }) => state !== 'unknown');
+  }
+
+  async #reports(id: GroupId, signal: AbortSignal): Promise<readonly Report[]> {
+    const { host } = this.#deps;
+    const own = reportOf(host, id, undefined);
+    return (await survey({ ...this.#deps, signal }, id, mainMembership(host), own)).reports;
+  }
+
+  /** For a name that is used. */
+  async #follow(id: GroupId, request: Request, decision: Decision, { reports, incomplete }: Survey): Promise<Attempt> {
+    const { replicas } = this.#deps;
+    if (request.type === 'call' && request.restore !== undefined) this.#skipRestore(id, request.restore, reports);
+    if (decision.type === 'member') {
+      if (decision.record !== undefined) await this.#bootstrap(id, decision.record, undefined);
+      else await replicas.create(id, { initial: 'existing', replica: decision.replica });
+      return true;
+    }
+    if (decision.type === 'ended') await replicas.remove(id);
+    // The host reports a peer's message only once, and that peer may be the one that has not responded.
+    return request.type === 'message' && incomplete !== undefined ? { reason: incomplete } : false;
+  }
+
+  /** The backup of `main` has no other group, and an empty one would take the name that its own backup needs. */
+  #mayBootstrap(id: GroupId, request: Request, main: Membership): boolean {
+    if (request.type === 'message') return false;
+    if (main.index < RESTORE_GAP || (request.type === 'call' && request.restore !== undefined)) return true;
+    const text =
+      request.type === 'option'
+        ? 'so the option groups creates no group. Call createGroup, with restore unless this one is new'
+        : 'which has only main. This group begins empty';
+    this.#deps.log.warn({ group: id }, `the cluster began with a backup, ${text}`);
+    return request.type === 'call';
+  }
+
+  /** @throws {GroupExistsError} unless the group began with a backup, as after an earlier run of the same call. */
+  #skipRestore(id: GroupId, file: string, reports: readonly Report[]): void {
+    const { host, log } = this.#deps;
+    const index = Math.max(host.groups.get(id)?.status().lastIndex ?? 0, newestMembership(reports)?.index ?? 0);
+    if (index < RESTORE_GAP)
+      throw new GroupExistsError(`the name ${id} is used in this cluster: restore ${file} under another name`);
+    log.warn({ group: id }, `${file} is not read: the group was restored before`);
+  }
+
+  #bootstrap(id: GroupId, members: readonly MemberOption[], restore: RestoreSource | undefined): Promise<void> {
+    return this.#deps.replicas.create(id, { initial: 'new', members, restore, clusterVersion: REPLICA_IDS_SINCE });
+  }
+}
+
+/** @throws {InvalidArgumentError} */
+function initialMembersOf({ members }: Membership, ids: readonly string[] | undefined): Membership['members'] {
+  if (ids === undefined) return members.filter(({ role }) => role === 'voter' || role === 'incoming');
+  const unknown = ids.find((id) => !members.some((member) => member.id === id));
+  if (unknown !== undefined)
+    throw new InvalidArgumentError(`members has ${unknown}, which is no node of this cluster: add it with raftctl`);
+  return members.filter(({ id }) => ids.includes(id));
+}

@@ -1,0 +1,222 @@
+import { setMaxListeners } from 'node:events';
+import type { Log } from '@lolraft/node';
+import type { RaftClient } from '@lolraft/raft-client';
+import {
+  AbortedError,
+  ClosedError,
+  DEFAULT_GROUP,
+  type GroupId,
+  groupId,
+  GroupNotFoundError,
+  type MemberOption,
+  type MountedService,
+  type RaftHost,
+  type RestoreSource,
+  systemClock,
+  UnavailableError,
+  waitFor,
+} from '@lolraft/raft-core';
+import { backoff, linkSignal, raceAbort } from '@lolraft/raft-core/internal';
+import { ReplicaCreator, type Request } from './creator.js';
+import { join, leave, type MoveDeps } from './moves.js';
+import { checkGroupName } from './names.js';
+import { readChangeOptions, readCreateOptions } from './options.js';
+import type { Replicas } from './replicas.js';
+import { reportOf, reportService } from './survey.js';
+
+/** Default timeouts in milliseconds, as those of a client's calls and of its membership changes. */
+const CREATE_TIMEOUT = 10_000;
+const MOVE_TIMEOUT = 600_000;
+/** Milliseconds between two attempts to create a replica. */
+const RETRY = { min: 20, max: 1_000 };
+/** Milliseconds after which a node logs why it still lacks a replica. */
+const WARNING_DELAY = 5_000;
+
+interface GroupsDeps {
+  readonly host: RaftHost;
+  readonly replicas: Replicas;
+  /** The option `groups`. */
+  readonly named: readonly string[];
+  /** The option `timeout`. */
+  readonly timeout: number | undefined;
+  readonly openBackup: (id: GroupId, file: string, signal: AbortSignal) => Promise<RestoreSource>;
+  readonly log: Log;
+}
+
+interface Running {
+  readonly client: RaftClient;
+  readonly creator: ReplicaCreator;
+}
+
+/**
+ * The operations of a node on its groups beside `main`. It runs one on a group at a time, repeats attempts, and ends
+ * all of them when the node closes. Construct it before the host listens, because it reports a missing group only once.
+ */
+export class Groups {
+  readonly service: MountedService;
+  readonly #deps: GroupsDeps;
+  readonly #clock = systemClock();
+  readonly #closing = new AbortController();
+  readonly #attempts = new Map<GroupId, string>();
+  /** The tail of each group's queue of operations. */
+  readonly #queues = new Map<GroupId, Promise<unknown>>();
+  /** The groups that the node is trying to create by itself, by the reason. */
+  readonly #wanted: Record<'option' | 'message', Set<GroupId>>;
+  #hasSeenLeader = false;
+  #running: Running | undefined;
+
+  constructor(deps: GroupsDeps) {
+    const { host, named } = deps;
+    this.#deps = deps;
+    this.#wanted = { option: new Set(named.map(groupId)), message: new Set() };
+    setMaxListeners(0, this.#closing.signal);
+    host.events.on('state', ({ group, leader }) => {
+      this.#hasSeenLeader ||= group === DEFAULT_GROUP && leader !== undefined;
+    });
+    host.events.on('groupMissing', ({ group, state }) => {
+      if (state !== undefined || this.#wanted.message.has(group)) return;
+      this.#wanted.message.add(group);
+      if (this.#running !== undefined) void this.#createInBackground(group, 'message');
+    });
+    this.service = {
+      ...reportService((id) => reportOf(host, id, this.#attempts.get(id))),
+      isStarting: () => this.#running === undefined || this.#wanted.option.size > 0,
+    };
+  }
+
+  startStored(): Promise<void> {
+    return this.#deps.replicas.startStored();
+  }
+
+  /** Call it after the stored groups have started. It waits for no other node, because those may start later. */
+  begin(client: RaftClient, initialMembers: readonly MemberOption[]): void {
+    const creator = new ReplicaCreator({ ...this.#deps, client, initialMembers, attempts: this.#attempts });
+    this.#running = { client, creator };
+    for (const type of ['option', 'message'] as const)
+      for (const id of this.#wanted[type]) void this.#createInBackground(id, type);
+  }
+
+  /** Ends all waits for other nodes. */
+  abort(): void {
+    this.#closing.abort();
+  }
+
+  /** Call it after the host has closed. */
+  async close(): Promise<void> {
+    this.abort();
+    await Promise.all(this.#queues.values());
+    await this.#deps.replicas.close();
+  }
+
+  async create(name: string, input: unknown): Promise<boolean> {
+    const id = checkGroupName(name);
+    const { timeout = this.#deps.timeout, signal, ...request } = readCreateOptions(input, this.#warn);
+    let deadline = this.#clock.now() + (timeout ?? CREATE_TIMEOUT);
+    return await this.#untilClosed(signal, (ended) =>
+      this.#repeat(id, { type: 'call', ...request }, ended, (reason) => {
+        // Like the node's other calls, it waits for initial members that start much later.
+        if (timeout === undefined && !this.#hasSeenLeader) deadline = this.#clock.now() + CREATE_TIMEOUT;
+        if (this.#clock.now() >= deadline)
+          throw new UnavailableError(`group ${id} is not created, which needs all nodes: ${reason}`, 'not_applied');
+      }),
+    );
+  }
+
+  join(name: string, input: unknown): Promise<void> {
+    return this.#move('joinGroup', join, name, input);
+  }
+
+  leave(name: string, input: unknown): Promise<void> {
+    return this.#move('leaveGroup', leave, name, input);
+  }
+
+  async remove(name: string): Promise<void> {
+    const id = checkGroupName(name);
+    const { host, replicas } = this.#deps;
+    await this.#untilClosed(undefined, (signal) =>
+      this.#enqueue(id, signal, async ({ creator }) => {
+        const isOwn = replicas.find(id) !== undefined || host.removedReplica(id) !== undefined;
+        // A member may not have created its replica yet, and must not do so later.
+        if (!isOwn && !(await creator.isKnown(id, signal))) throw new GroupNotFoundError(id);
+        await replicas.remove(id);
+      }),
+    );
+  }
+
+  async #move(
+    what: string,
+    move: (deps: MoveDeps, id: GroupId) => Promise<void>,
+    name: string,
+    input: unknown,
+  ): Promise<void> {
+    const id = checkGroupName(name);
+    const { timeout = MOVE_TIMEOUT, signal: callerSignal } = readChangeOptions(what, input, this.#warn);
+    const deadline = this.#clock.now() + timeout;
+    await this.#untilClosed(callerSignal, (signal) => {
+      const remaining = () => ({ signal, timeout: deadline - this.#clock.now() });
+      return this.#enqueue(id, signal, ({ client }) =>
+        move({ ...this.#deps, client: client.group(id), remaining }, id),
+      );
+    });
+  }
+
+  async #createInBackground(id: GroupId, type: 'option' | 'message'): Promise<void> {
+    const { log } = this.#deps;
+    const { signal } = this.#closing;
+    let warnAt = this.#clock.now() + WARNING_DELAY;
+    try {
+      await this.#repeat(id, { type }, signal, (why) => {
+        if (this.#clock.now() < warnAt || !this.#hasSeenLeader) return;
+        warnAt = Infinity;
+        log.warn({ group: id, why }, 'the group is not created yet');
+      });
+    } catch (err) {
+      if (!signal.aborted) log.error({ group: id, err }, 'the group cannot be created on this node');
+    } finally {
+      this.#wanted[type].delete(id);
+    }
+  }
+
+  /** @param onWait is called before each further attempt, and may throw. */
+  async #repeat(id: GroupId, request: Request, signal: AbortSignal, onWait: (why: string) => void): Promise<boolean> {
+    for (let failures = 1; ; failures++) {
+      const result = await this.#enqueue(id, signal, ({ creator }) => creator.attempt(id, request, signal));
+      if (typeof result === 'boolean') return result;
+      onWait(result.reason);
+      await waitFor(this.#clock, backoff(RETRY, failures, Math.random), signal);
+    }
+  }
+
+  /** An abort ends the wait in the queue. An operation that has begun decides for itself. */
+  #enqueue<T>(id: GroupId, signal: AbortSignal, operation: (running: Running) => Promise<T>): Promise<T> {
+    const before = this.#queues.get(id) ?? Promise.resolve();
+    const done = raceAbort(before, signal).then(() => {
+      if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+      if (this.#running === undefined) throw new UnavailableError('the node is starting', 'not_applied');
+      return operation(this.#running);
+    });
+    const tail: Promise<unknown> = Promise.allSettled([before, done]).then(
+      () => this.#queues.get(id) === tail && this.#queues.delete(id),
+    );
+    this.#queues.set(id, tail);
+    return done;
+  }
+
+  /** Runs a call with a signal that also fires when the node closes. */
+  async #untilClosed<T>(signal: AbortSignal | undefined, call: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const ended = new AbortController();
+    setMaxListeners(0, ended.signal);
+    const links = [linkSignal(signal, ended), linkSignal(this.#closing.signal, ended)];
+    try {
+      return await call(ended.signal);
+    } catch (error) {
+      if (error instanceof AbortedError && this.#closing.signal.aborted)
+        throw new ClosedError('the node', error.outcome);
+      throw error;
+    } finally {
+      for (const unlink of links) unlink();
+    }
+  }
+
+  readonly #warn = (text: string): void => this.#deps.log.warn({}, text);
+}

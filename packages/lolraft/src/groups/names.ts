@@ -1,0 +1,18 @@
+import { DEFAULT_GROUP, type GroupId, groupId, InvalidArgumentError } from '@lolraft/raft-core';
+import { refuseStoredName } from '@lolraft/raft-core/internal';
+import { DIRECTORY } from '../node/stored-shards.js';
+
+/** @limit Characters in the name of a group of `start`. Its stored name needs the rest for the number of a replica. */
+const MAX_GROUP_NAME = 45;
+
+/** @throws {InvalidArgumentError} unless the calls for groups may create, join, leave and remove this one. */
+export function checkGroupName(name: string): GroupId {
+  const id = groupId(name);
+  refuseStoredName('group', id);
+  if (id === DEFAULT_GROUP)
+    throw new InvalidArgumentError('the group main always exists on every node: change its members with raftctl');
+  if (id === DIRECTORY) throw new InvalidArgumentError('the name directory is reserved for shards: choose another');
+  if (id.length > MAX_GROUP_NAME)
+    throw new InvalidArgumentError(`the name of group ${id} has more than ${MAX_GROUP_NAME} characters`);
+  return id;
+}
