@@ -6,7 +6,7 @@ import type { GroupId, NodeId } from '../../model/ids.js';
 import type { PeerMessage } from '../../model/messages.js';
 import type { Failure } from '../../model/reason.js';
 import { removalOf } from '../../model/removals.js';
-import { hostOfReplica } from '../../model/replica-ids.js';
+import { hostOfReplica, isNumbered } from '../../model/replica-ids.js';
 import type { PeerIdentity } from '../../ports/transport.js';
 import { formatDate } from '../system-clock.js';
 
@@ -30,6 +30,12 @@ function committedRemoval({ configurations, commitIndex }: State, node: NodeId):
 function isLeaving({ configuration, leader, leadership }: State, node: NodeId): boolean {
   if (findMember(configuration, node) !== undefined) return false;
   return leader === node || leadership?.peers.get(node)?.leaving !== undefined;
+}
+
+/** Whether the group has returned to the host, which kept its certificate. That member may be leaving again. */
+function hasLaterReplica({ configuration, leader, leadership }: State, node: NodeId): boolean {
+  const ids = [...membersOf(configuration).map(({ id }) => id), ...(leadership?.peers.keys() ?? []), leader];
+  return ids.some((id) => id !== undefined && isNumbered(id) && hostOfReplica(id) === node);
 }
 
 function reasonOf(node: NodeId, time: number): string {
@@ -107,7 +113,8 @@ export class Revocations {
     if (this.times !== undefined) return revokes(this.times(node), certificateDate);
     const state = this.#groups.get(group)?.consensus.state;
     if (state === undefined) return false;
-    return revokes(committedRemoval(state, node)?.time, certificateDate) && !isLeaving(state, node);
+    if (!revokes(committedRemoval(state, node)?.time, certificateDate) || isLeaving(state, node)) return false;
+    return this.#fixedGroups.has(group) || !hasLaterReplica(state, node);
   }
 
   /** The response to a message of an excluded peer, which may have missed its removal. */
