@@ -57,7 +57,7 @@ export class ReplicaCreator {
     const { host, replicas, attempts } = this.#deps;
     const { members, restore } = request.type === 'call' ? request : {};
     if (replicas.find(id) !== undefined || host.removedReplica(id) !== undefined) {
-      if (restore !== undefined) this.#skipRestore(id, restore, await this.#reports(id, signal));
+      if (restore !== undefined) this.#skipRestore(id, restore, (await this.survey(id, signal)).reports);
       return replicas.find(id) !== undefined;
     }
     const main = mainMembership(host);
@@ -84,15 +84,10 @@ export class ReplicaCreator {
     }
   }
 
-  /** Whether a node that responds has the group, or has removed it. */
-  async isKnown(id: GroupId, signal: AbortSignal): Promise<boolean> {
-    return (await this.#reports(id, signal)).some(({ state }) => state !== 'unknown');
-  }
-
-  async #reports(id: GroupId, signal: AbortSignal): Promise<readonly Report[]> {
+  /** What the nodes know of a group now. */
+  survey(id: GroupId, signal: AbortSignal): Promise<Survey> {
     const { host } = this.#deps;
-    const own = reportOf(host, id, undefined);
-    return (await survey({ ...this.#deps, signal }, id, mainMembership(host), own)).reports;
+    return survey({ ...this.#deps, signal }, id, mainMembership(host), reportOf(host, id, undefined));
   }
 
   /** For a name that is used. */

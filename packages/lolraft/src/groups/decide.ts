@@ -31,9 +31,8 @@ export function decide({ reports, incomplete }: Survey, own: Report): Decision {
     return { type: 'member', replica: numberOfReplica(member.id), record };
   }
   if (reports.some(({ state }) => state === 'stored')) return { type: 'elsewhere' };
-  if (reports.some(({ state }) => state === 'removed'))
-    return { type: incomplete === undefined ? 'ended' : 'elsewhere' };
   if (incomplete !== undefined) return { type: 'wait', reason: incomplete };
+  if (reports.some(({ state }) => state === 'removed')) return { type: 'ended' };
   const rival = reports.find(({ attempt }) => attempt !== undefined && attempt !== own.attempt);
   if (rival !== undefined) return { type: 'wait', reason: `${rival.node} is creating it with other options` };
   return { type: 'unused' };

@@ -137,7 +137,8 @@ export class Groups {
       this.#enqueue(id, signal, async ({ creator }) => {
         const isOwn = replicas.find(id) !== undefined || host.removedReplica(id) !== undefined;
         // A member may not have created its replica yet, and must not do so later.
-        if (!isOwn && !(await creator.isKnown(id, signal))) throw new GroupNotFoundError(id);
+        if (!isOwn && (await creator.survey(id, signal)).reports.every(({ state }) => state === 'unknown'))
+          throw new GroupNotFoundError(id);
         await replicas.remove(id);
       }),
     );
@@ -154,9 +155,15 @@ export class Groups {
     const deadline = this.#clock.now() + timeout;
     await this.#untilClosed(callerSignal, (signal) => {
       const remaining = () => ({ signal, timeout: deadline - this.#clock.now() });
-      return this.#enqueue(id, signal, ({ client }) =>
-        move({ ...this.#deps, client: client.group(id), remaining }, id),
-      );
+      return this.#enqueue(id, signal, async ({ client, creator }) => {
+        // The client would search for a leader until the timeout, if one of its addresses is out of date.
+        if (this.#deps.replicas.find(id) === undefined) {
+          const { reports, incomplete } = await creator.survey(id, signal);
+          if (incomplete === undefined && reports.every(({ state }) => state !== 'stored'))
+            throw new GroupNotFoundError(id);
+        }
+        await move({ ...this.#deps, client: client.group(id), remaining }, id);
+      });
     });
   }
 

@@ -4,6 +4,7 @@ const lolraft = mutantsOf('packages/lolraft/src');
 const node = mutantsOf('packages/node/src');
 const cli = mutantsOf('packages/cli/src');
 const APART = 'a replay never touches the state that a node serves';
+const ONCE = 'a cluster never gets two groups of one name';
 const SECOND = 'a second restore repeats no index';
 
 /** Faults in running and restoring a `RaftApp`. */
@@ -13,8 +14,8 @@ export const RAFT_APP: readonly Mutant[] = [
     'a-replay-uses-the-folder-of-the-state',
     APART,
     'raft-app/node',
-    'openInstance(options.app, folder)',
-    'openInstance(options.app, folders.state)',
+    'openInstance(options.app, DEFAULT_GROUP, folder)',
+    'openInstance(options.app, DEFAULT_GROUP, folders.state)',
   ),
   cli('a-replay-uses-the-data-directory', APART, 'backup/replay-app', '{ ...settings, dataDir: folder }', 'settings'),
   lolraft(
@@ -32,5 +33,41 @@ export const RAFT_APP: readonly Mutant[] = [
     'backup/renumber',
     'Math.ceil(least / RESTORE_GAP) * RESTORE_GAP',
     'least',
+  ),
+  lolraft(
+    'start-bootstraps-a-group-that-runs-elsewhere',
+    ONCE,
+    'groups/decide',
+    "state === 'stored'))",
+    "state === 'stored') && own.mainIndex < 0)",
+  ),
+  lolraft(
+    'start-bootstraps-a-group-without-all-reports',
+    ONCE,
+    'groups/decide',
+    "if (incomplete !== undefined) return { type: 'wait'",
+    "if (incomplete !== undefined && own.mainIndex === 0) return { type: 'wait'",
+  ),
+  lolraft('start-ignores-a-rival-bootstrap', ONCE, 'groups/decide', 'attempt !== own.attempt', 'attempt === own.node'),
+  lolraft(
+    'start-counts-the-report-of-an-empty-disk',
+    ONCE,
+    'groups/survey',
+    ' && each.store === store && each.mainIndex === main.index',
+    ' && store !== undefined',
+  ),
+  lolraft(
+    'start-does-not-copy-the-removal-of-a-group',
+    'a removed group is never bootstrapped again',
+    'groups/creator',
+    "if (decision.type === 'ended') await replicas.remove(id);",
+    '',
+  ),
+  mutantsOf('packages/raft-core/src/node/host')(
+    'a-group-that-returns-revokes-the-certificate-of-its-host',
+    'a group returns to a host that keeps its certificate',
+    'revocations',
+    '|| !hasLaterReplica(state, node)',
+    '|| hasLaterReplica.length > 0',
   ),
 ];

@@ -1,0 +1,76 @@
+import { existsSync } from 'node:fs';
+import { nodeId } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import type { RaftAppFactory } from '../../src/index.js';
+import { durableJournal } from '../raft-app/support.js';
+import { failure, freeMembers, testNodes } from '../support/cluster.js';
+import { append, GroupNodes, holds, IDS, namesOf, votersOf, votes } from './support.js';
+
+describe('the groups of a cluster', () => {
+  const nodes = testNodes();
+  const cluster = new GroupNodes(nodes);
+
+  it('leave a node, return to it in a new folder, and survive its restarts', async () => {
+    const folders: string[] = [];
+    const app: RaftAppFactory = (context) => (folders.push(context.folder), durableJournal(context));
+    const options = { app, groups: ['eu'] };
+    const [n1] = await cluster.startThree(options);
+    await append(n1, 'eu', 'a');
+    let n3 = await cluster.restart('n3', options);
+    await holds(n3, 'eu', 'a');
+    const first = folders.at(-1)!;
+    for (const _ of [1, 2]) await n3.leaveGroup('eu');
+    n3 = await cluster.restart('n3', options);
+    expect(await append(n3, 'eu', 'b')).to.equal('ab');
+    expect([namesOf(n3), await votersOf(n3, 'eu'), existsSync(first)]).to.deep.equal([['main'], ['n1', 'n2'], false]);
+    for (const _ of [1, 2]) await n3.joinGroup('eu');
+    expect(folders.at(-1)).to.include('eu').and.not.equal(first);
+    expect(await votersOf(n3, 'eu')).to.deep.equal(IDS);
+    await holds(await cluster.restart('n3', options), 'eu', 'ab');
+  });
+
+  it('return to a node that has deleted its replica without leaving', async () => {
+    const [n1, , n3] = await cluster.startThree({ groups: ['eu'] });
+    await append(n1, 'eu', 'a');
+    await n3.removeGroup('eu');
+    await n3.joinGroup('eu');
+    await holds(n3, 'eu', 'a');
+  });
+
+  it('are created by a later deploy, once all nodes have it, and not again by a node that joins', async () => {
+    const [first] = await cluster.startThree({ groups: undefined });
+    await first.write(Buffer.from('a'));
+    const n1 = await cluster.restart('n1', { groups: ['eu'] });
+    await cluster.restart('n2', { groups: ['eu'] });
+    const refusal = await failure(n1.createGroup('anna', { timeout: 1 }));
+    expect(refusal.message).to.include('n3 runs without the option groups');
+    await cluster.restart('n3', { groups: ['eu'] });
+    expect(await append(n1, 'eu', 'a')).to.equal('a');
+
+    const { n4: address = '' } = await freeMembers(['n4']);
+    const n4 = await cluster.start('n4', { groups: ['eu'], join: true, address });
+    await n1.client.changeMembership([{ type: 'add', id: nodeId('n4'), address, role: 'voter' }]);
+    expect(await n4.createGroup('eu', { members: ['n4'] })).to.equal(false);
+    await n4.joinGroup('eu');
+    await holds(n4, 'eu', 'a');
+  });
+
+  it('are created once, if nodes ask for different members at the same time', async () => {
+    const all = await cluster.startThree();
+    for (const node of all) await votes(node, 'main');
+    const results = await Promise.all(all.map((node) => node.createGroup('anna', { members: [node.id] })));
+    expect(results.filter(Boolean)).to.have.length(1);
+    expect(all.filter((node) => namesOf(node).includes('anna'))).to.have.length(1);
+  });
+
+  it('end a call that waits for a node, if it is aborted or its own node closes', async () => {
+    nodes.members = await freeMembers(IDS);
+    const n1 = await cluster.start('n1', { groups: ['eu'], timeout: undefined as never });
+    const stop = new AbortController();
+    const calls = [n1.createGroup('a', { signal: stop.signal }), n1.createGroup('a'), n1.joinGroup('eu')].map(failure);
+    stop.abort();
+    expect((await calls[0])?.code).to.equal('ABORTED');
+    await n1.close();
+    expect((await Promise.all(calls.slice(1))).map(({ code }) => code)).to.deep.equal(['CLOSED', 'CLOSED']);
+  });
+});

@@ -1,0 +1,89 @@
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect } from 'chai';
+import { AppError, defineApp, type RaftAppFactory, start } from '../../src/index.js';
+import { durableJournal, Journal } from '../raft-app/support.js';
+import { failure, testNodes } from '../support/cluster.js';
+import { append, GroupNodes, namesOf } from './support.js';
+
+describe('the groups of one node', () => {
+  const nodes = testNodes();
+  const cluster = new GroupNodes(nodes);
+
+  it('start again with the option, named or not, except those whose app cannot be made', async () => {
+    let node = await cluster.start('n1', { groups: ['eu'] });
+    expect(await append(node, 'eu', 'a')).to.equal('a');
+    for (const id of ['anna', 'anna', 'broken']) expect(await node.createGroup(id)).to.equal(true);
+    await append(node, 'anna', 'b');
+    const app: RaftAppFactory = ({ group }) => {
+      if (group === 'broken') throw new AppError('BROKEN', 'no database');
+      return new Journal();
+    };
+    node = await cluster.restart('n1', { app });
+    expect([await append(node, 'eu', 'c'), await append(node, 'anna', 'd')]).to.deep.equal(['ac', 'bd']);
+    expect(node.listGroups()).to.deep.include({ id: 'broken', state: 'stopped' });
+    expect(nodes.output).to.match(/cannot start on this node \(group: broken\): no database/);
+
+    node = await cluster.restart('n1', { groups: undefined });
+    expect(node.listGroups()).to.deep.include({ id: 'anna', state: 'stopped' });
+    expect((await failure(node.createGroup('bert'))).message).to.include('groups: []');
+  });
+
+  it('have folders that differ in more than case, and that go with their replicas', async () => {
+    const open = new Map<string, string>();
+    const app: RaftAppFactory = (context) => {
+      open.set(context.group, context.folder);
+      context.onClose(() => open.delete(context.group));
+      return durableJournal(context);
+    };
+    let node = await cluster.start('n1', { app, groups: ['anna', 'Anna', 'Main'] });
+    for (const id of ['anna', 'Anna', 'Main']) expect(await append(node, id, id)).to.equal(id);
+    expect(new Set([...open.values()].map((folder) => folder.toLowerCase())).size).to.equal(4);
+    const folder = open.get('anna')!;
+    await node.removeGroup('anna');
+    expect([open.has('anna'), existsSync(folder)]).to.deep.equal([false, false]);
+
+    await nodes.stop('n1');
+    expect(open.size).to.equal(0);
+    // What a crash during the removal leaves.
+    mkdirSync(folder);
+    node = await cluster.start('n1', { app, groups: ['anna'] });
+    expect(await node.createGroup('anna')).to.equal(false);
+    expect(namesOf(node)).to.deep.equal(['Anna', 'Main', 'main']);
+    expect(readdirSync(path.dirname(folder))).to.have.length(3);
+    expect(await append(node, 'Anna', '!')).to.equal('Anna!');
+  });
+
+  it('refuse bad input, which leaves the name free', async () => {
+    let isBroken = true;
+    const app: RaftAppFactory = ({ group }) => {
+      if (group === 'anna' && isBroken) throw new AppError('BROKEN', 'no database');
+      return new Journal();
+    };
+    const node = await cluster.start('n1', { app });
+    const messageOf = async (call: Promise<unknown>) => (await failure(call)).message;
+    expect(await messageOf(node.createGroup('anna'))).to.include('no database');
+    isBroken = false;
+    for (const id of ['main', 'directory', '../x', 'x_-_1', 'x'.repeat(46)])
+      for (const call of ['createGroup', 'joinGroup', 'leaveGroup', 'removeGroup'] as const)
+        expect((await failure(node[call](id))).code, `${call} ${id}`).to.equal('INVALID_ARGUMENT');
+    expect(await messageOf(node.createGroup('anna', { members: ['n1', 'n9'] }))).to.include('n9, which is no node');
+    expect(await messageOf(node.createGroup('anna', { members: [] }))).to.include('a list of ids');
+    expect(await messageOf(node.createGroup('anna', { members: ['n1'], restore: 'x' }))).to.include('no members');
+    writeFileSync(nodes.path('junk'), 'junk');
+    expect(await messageOf(node.createGroup('anna', { restore: nodes.path('junk') }))).to.include('not a complete');
+    for (const call of ['joinGroup', 'leaveGroup', 'removeGroup'] as const)
+      expect((await failure(node[call]('anna'))).code, call).to.equal('GROUP_NOT_FOUND');
+    expect(await node.createGroup('anna')).to.equal(true);
+    expect(await messageOf(node.leaveGroup('anna'))).to.include('only voter');
+  });
+
+  it('need a RaftApp, and a list', async () => {
+    const declared = defineApp({ name: 'counter', state: () => ({ n: 0 }), commands: { add: (state) => ++state.n } });
+    for (const app of [declared, { state: 0, apply: () => 0 }]) {
+      const options = { ...nodes.options('n1'), cluster: 'c', app, groups: [] };
+      expect((await failure(start(options as never))).message).to.include('groups needs a function');
+    }
+    expect((await failure(cluster.start('n1', { groups: 'eu' as never }))).message).to.include('a list of names');
+  });
+});

@@ -1,0 +1,65 @@
+import { mkdirSync } from 'node:fs';
+import { RESTORE_GAP } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { AppError, type RaftAppFactory } from '../../src/index.js';
+import { durableJournal, Journal } from '../raft-app/support.js';
+import { failure, testNodes } from '../support/cluster.js';
+import { append, GroupNodes, holds, IDS, namesOf, votersOf } from './support.js';
+
+describe('the restore of a group', () => {
+  const nodes = testNodes();
+  const cluster = new GroupNodes(nodes);
+
+  it('begins above the old indexes in a new cluster, under the old name, and only once', async () => {
+    const options = { app: durableJournal };
+    const old = await cluster.start('n1', { ...options, groups: ['anna'] });
+    await append(old, 'anna', 'a');
+    const restore = await cluster.save(old, 'anna');
+    const lost = await old.group('anna').write(Buffer.from('lost'));
+    expect((await failure(old.createGroup('anna', { restore }))).code).to.equal('GROUP_EXISTS');
+    await cluster.deleteDisk('n1');
+
+    const [n1, n2, n3] = await cluster.startThree(options);
+    expect(await n1.createGroup('anna', { restore })).to.equal(true);
+    expect(await n2.createGroup('anna')).to.equal(false);
+    await Promise.all([n2, n3].map((node) => node.joinGroup('anna')));
+    expect((await n3.group('anna').write(Buffer.from('b'))).index).to.be.above(lost.index + RESTORE_GAP);
+    expect(await votersOf(n1, 'anna')).to.deep.equal(IDS);
+
+    const renewed = await cluster.loseDisk('n1', options);
+    expect(await renewed.createGroup('anna', { restore })).to.equal(true);
+    expect(nodes.output).to.include('is not read: the group was restored before');
+    await holds(renewed, 'anna', 'ab');
+  });
+
+  it('tries the backup in a separate instance, and stores nothing if that refuses it', async () => {
+    const refusing = (): never => {
+      throw new AppError('OTHER_APP', 'no journal');
+    };
+    const app: RaftAppFactory = ({ group }) => Object.assign(new Journal(), group === 'other' && { install: refusing });
+    const node = await cluster.start('n1', { app, groups: ['anna'] });
+    await append(node, 'anna', 'a');
+    const restore = await cluster.save(node, 'anna');
+    expect((await failure(node.createGroup('other', { restore }))).message).to.include('not a backup of this app');
+    await Promise.all(['copy-1', 'copy-2'].map((id) => node.createGroup(id, { restore })));
+    expect(await append(node, 'copy-2', 'b')).to.equal('ab');
+    expect(namesOf(node)).to.deep.equal(['anna', 'copy-1', 'copy-2', 'main']);
+  });
+
+  it('is still possible after a restore of main, which creates no empty group in silence', async () => {
+    mkdirSync(nodes.path('archive'));
+    const options = { groups: ['eu'], backup: { to: nodes.path('archive') } };
+    const old = await cluster.start('n1', options);
+    for (const id of ['main', 'eu']) await append(old, id, id);
+    const [main, eu] = [await cluster.save(old, 'main'), await cluster.save(old, 'eu')];
+    await cluster.deleteDisk('n1');
+
+    const node = await cluster.start('n1', { ...options, restore: main });
+    await nodes.logged(/began with a backup, so the option groups creates no group.*group: eu/);
+    expect(namesOf(node)).to.deep.equal(['main']);
+    await node.createGroup('eu', { restore: eu });
+    expect([await append(node, 'main', '!'), await append(node, 'eu', '!')]).to.deep.equal(['main!', 'eu!']);
+    await node.createGroup('us');
+    expect(nodes.output).to.include('This group begins empty (group: us)');
+  });
+});
