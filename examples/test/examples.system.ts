@@ -36,15 +36,16 @@ describe('the examples', function () {
     expect(read('counter.ts').replace(/^\/\/.*\n/, '')).to.equal(block);
   });
 
-  it('many-groups keeps a group for each customer until the customer is removed', async () => {
+  it('many-groups creates 100 groups, moves one away and back, and survives a restart, in 60 lines', async () => {
+    expect(read('many-groups.ts').trimEnd().split('\n').length).to.be.at.most(60);
     await using shop = await Example.prepare('many-groups', folder);
-    expect(await shop.stdoutOf('anna')).to.equal('order 1 of anna\ncustomers: anna\n');
-    expect(await shop.stdoutOf('bert')).to.equal('order 1 of bert\ncustomers: anna, bert\n');
-    expect(await shop.stdoutOf('anna')).to.equal('order 2 of anna\ncustomers: anna, bert\n');
-    expect(await shop.stdoutOf('anna', 'remove')).to.equal('customers: bert\n');
-    shop.output = '';
-    expect(await shop.run('anna')).to.not.equal(0);
-    expect(shop.output).to.include('GROUP_REMOVED').and.include('another id, such as anna-2');
+    for (const run of [1, 2])
+      expect((await shop.stdoutOf()).trimEnd().split('\n')).to.deep.equal([
+        `n3 starts with ${100 * (run - 1)} groups beside main`,
+        `100 customers have ${100 * run} orders`,
+        `customer-7 has ${run} of them; on n3: false`,
+        'customer-7 is back; on n3: true',
+      ]);
   });
 
   it('shards splits its keys and loses nothing', async () => {

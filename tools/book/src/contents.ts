@@ -129,6 +129,7 @@ export const REFERENCE: Parts = {
     'docs/reference/generated/packages.md': 'All packages',
     'docs/reference/install.md': 'Platforms and installers',
     'docs/reference/core.md': 'Hosts, groups and apps',
+    'docs/reference/groups.md': 'Many groups',
     'docs/reference/durability.md': 'Storages and durability',
     'docs/reference/erasure.md': 'Erasing data',
     'docs/reference/transports.md': 'Transports',
