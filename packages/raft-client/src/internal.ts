@@ -4,11 +4,13 @@ export { formatDialNote, refusalRemedy, reissueRemedy, UNUSABLE_FILES } from './
 export * from './diagnosis/merge.js';
 export { connectionProblems, unreachedPeers } from './diagnosis/connections.js';
 export { hasUnfitBuild, lastMigrationText, readinessText } from './diagnosis/deploy.js';
-export { diagnose } from './diagnosis/diagnose.js';
+export { diagnose, type Diagnosis } from './diagnosis/diagnose.js';
+export { combineGroups, groupStatesText, surveyGroups } from './diagnosis/groups.js';
+export { compareNames, groupsText } from './diagnosis/names.js';
 export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
 export * from './diagnosis/problem.js';
 export { Progress, type Remaining } from './diagnosis/progress.js';
-export { backupSummary, backupText } from './diagnosis/backup.js';
+export { backupSummary, backupText, withUncovered } from './diagnosis/backup.js';
 export { checkProblem } from './diagnosis/checks.js';
 export { clockProblems, measureClock } from './diagnosis/clocks.js';
 export * from './diagnosis/local-problems.js';
@@ -17,6 +19,7 @@ export type {
   CallRow,
   ErrorRow,
   ClusterReport,
+  GroupRow,
   MemberRow,
   MoveRow,
   ShardRow,

@@ -15,8 +15,8 @@ import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { requireResponse } from './nodes.js';
 import { withOtherGroups } from './other-groups.js';
-import { statusOf } from './service-nodes.js';
-import { isGroupElsewhere } from './shards/group-hosts.js';
+import { statusOf } from './service-status.js';
+import { isGroupElsewhere } from './find-groups.js';
 
 /** Milliseconds: how long `--wait` waits unless `--timeout` is set, and between its checks. */
 const WAIT = { timeout: 300_000, pause: 500 };

@@ -4,7 +4,7 @@ import type { ErasureStep } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
 import { forNodes } from './node-replicas.js';
 import { requireCommand, SNAPSHOT_TIMEOUT_MS } from './nodes.js';
-import { isGroupElsewhere } from './shards/group-hosts.js';
+import { isGroupElsewhere } from './find-groups.js';
 
 /** Why deleted data may remain on a node. */
 export interface Remains {

@@ -1,9 +1,10 @@
 import type { RaftClient } from '@lolraft/raft-client';
+import { groupsText } from '@lolraft/raft-client/internal';
 import { RaftError, type Setting, UnavailableError } from '@lolraft/raft-core';
 import { GroupClients } from '@lolraft/sharding';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
-import { isGroupElsewhere } from './shards/group-hosts.js';
+import { isGroupElsewhere } from './find-groups.js';
 import { findNodes, type ServiceNode } from './service-nodes.js';
 
 /** An action on one replica of a node. */
@@ -11,7 +12,35 @@ export type InReplica = (client: RaftClient, address: string) => Promise<readonl
 /** Runs the action on the first `count` replicas of a node, and returns the settings of the first. */
 export type AtNode = (run: InReplica, count?: number) => Promise<readonly Setting[]>;
 
-/** Each replica has settings of its own, so a host with shards has one set of them for each of its groups. */
+/** Without shards. It continues after an error in one group, unless the node does not respond. */
+async function inGroups(
+  { client }: OnlineCall,
+  { address, groups }: ServiceNode,
+  run: InReplica,
+  count = Infinity,
+): Promise<readonly Setting[]> {
+  const done = new Map<string, readonly Setting[]>();
+  let failure: RaftError | undefined;
+  const wanted = groups.slice(0, count);
+  for (const group of wanted)
+    try {
+      done.set(group, await run(client.group(group), address));
+    } catch (error) {
+      if (!(error instanceof RaftError)) throw error;
+      failure ??= error;
+      if (['UNAVAILABLE', 'DEADLINE_EXCEEDED'].includes(error.code)) break;
+    }
+  const [first = []] = done.values();
+  if (failure === undefined) return first;
+  if (done.size === 0) throw failure;
+  const left = groupsText(wanted.filter((group) => !done.has(group)));
+  throw new RaftError(failure.code, `failed in ${left}, but done in the others: ${failure.message}`, {
+    cause: failure,
+    outcome: 'unknown',
+  });
+}
+
+/** Each replica has settings of its own, so a host has one set of them for each of its groups. */
 export async function forNodes<T>(
   call: OnlineCall,
   id: string | undefined,
@@ -20,7 +49,7 @@ export async function forNodes<T>(
   const { nodes, map } = await findNodes(call, id);
   if (map === undefined)
     return Promise.all(
-      nodes.map((node) => use(node.id, (run) => run(call.client, node.address), node.groups, node.address)),
+      nodes.map((node) => use(node.id, (run, count) => inGroups(call, node, run, count), node.groups, node.address)),
     );
   const clients = new GroupClients(forwarded(call.connection));
   const atHost = async ({ id: host, address, groups }: ServiceNode, run: InReplica, count = Infinity) => {

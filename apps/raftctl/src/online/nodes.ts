@@ -8,7 +8,7 @@ import {
 } from '@lolraft/raft-core';
 import { memberId, resolveMember } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
-import { isGroupElsewhere } from './shards/group-hosts.js';
+import { isGroupElsewhere } from './find-groups.js';
 
 /**
  * The status of every node, and the most authoritative one as `best`.

@@ -1,9 +1,10 @@
-import { serviceStatus, table } from '@lolraft/cli';
 import { InvalidArgumentError, type MemberStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
-import { hostsOf, type ServiceHealth, type ShardMap, shardsStatus } from '@lolraft/sharding';
+import { hostsOf, type ServiceHealth, type ShardMap } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import { memberOf, requireResponse } from './nodes.js';
+import { type StatusOfGroups, withOtherGroups } from './other-groups.js';
+import { statusOf } from './service-status.js';
 
 /** A process that a command acts on. */
 export interface ServiceNode {
@@ -15,34 +16,21 @@ export interface ServiceNode {
 
 export interface ServiceNodes {
   readonly nodes: readonly ServiceNode[];
-  /** Undefined if the command is about one group. */
+  /** Undefined without shards, or if the command is about one group. */
   readonly map: ShardMap | undefined;
 }
 
-type Shards = NonNullable<Awaited<ReturnType<typeof shardsStatus>>>;
-/** It has no `shards` if the command is about one group. */
-export type Status = Awaited<ReturnType<typeof serviceStatus<Shards>>>;
-
-/** The state of the call's group and, if the service has shards and no group is named, of all hosts. */
-export function statusOf({ client, endpoints, connection, namedGroup, namedTimeout }: OnlineCall): Promise<Status> {
-  return serviceStatus(
-    client,
-    endpoints,
-    async (responding) =>
-      namedGroup === undefined ? await shardsStatus({ ...connection, endpoints: responding }, table) : undefined,
-    namedTimeout,
-  );
-}
-
 /**
- * The nodes that `--node` or `--all` mean. With shards and without `--group`, these are hosts, whichever groups they
- * have. Otherwise they are members of the group.
+ * The nodes that `--node` or `--all` mean. With several groups and without `--group`, these are hosts, whichever groups
+ * they have. Otherwise they are members of the group.
  * @param id Undefined for all nodes.
  * @throws {InvalidArgumentError} if there is no such node.
  */
 export async function findNodes(call: OnlineCall, id: string | undefined): Promise<ServiceNodes> {
   const { group } = call.connection;
-  const { nodes: survey, shards } = await statusOf(call);
+  const found = await withOtherGroups(call, await statusOf(call));
+  const { nodes: survey, shards } = found;
+  if (found.groups !== undefined) return { nodes: select(nodesOfGroups(found), id), map: undefined };
   const nodeOf = (member: MemberStatus): ServiceNode => ({ id: member.id, address: member.address, groups: [group] });
   if (shards === undefined) {
     const { best } = requireResponse(survey);
@@ -51,11 +39,27 @@ export async function findNodes(call: OnlineCall, id: string | undefined): Promi
   const { map } = shards.health;
   // A learner of the first group may be no host of the map.
   const others = survey.best?.membership.members.filter((each) => !Object.hasOwn(map.hosts, hostOfReplica(each.id)));
-  const all = [...hostNodes(shards.health, group), ...(others ?? []).map(nodeOf)];
+  return { nodes: select([...hostNodes(shards.health, group), ...(others ?? []).map(nodeOf)], id), map };
+}
+
+function select(all: readonly ServiceNode[], id: string | undefined): ServiceNode[] {
   const nodes = all.filter((node) => id === undefined || node.id === hostOfReplica(id));
   if (nodes.length === 0)
     throw new InvalidArgumentError(`${id} is not a host: the hosts are ${all.map((node) => node.id).join(', ')}`);
-  return { nodes, map };
+  return nodes;
+}
+
+/** A node's groups include those that it does not run, so that a command reports them and does not skip them. */
+function nodesOfGroups({ nodes: { best }, groups = [], stopped }: StatusOfGroups): ServiceNode[] {
+  const nodes = new Map<string, ServiceNode & { readonly groups: string[] }>();
+  const isFirst = ({ group }: { readonly group: string }): number => Number(group === best?.group);
+  for (const { group, members } of groups.toSorted((a, b) => isFirst(b) - isFirst(a))) {
+    const hosts = members.map(({ id, address }) => ({ id: hostOfReplica(id), address, groups: [] }));
+    for (const host of hosts) if (!nodes.has(host.id)) nodes.set(host.id, host);
+    for (const id of new Set([...hosts.map((host) => host.id), ...(stopped?.get(group) ?? [])]))
+      nodes.get(id)?.groups.push(group);
+  }
+  return [...nodes.values()];
 }
 
 function hostNodes({ map, hosts }: ServiceHealth, first: string): ServiceNode[] {

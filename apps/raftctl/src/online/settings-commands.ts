@@ -2,7 +2,7 @@ import { EXIT, isUserFacing, table, wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError, type Setting } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
-import { noteOneGroup } from './shards/has-shards.js';
+import { noteOneGroup } from './one-group.js';
 import { type AtNode, forNodes, type InReplica } from './node-replicas.js';
 import { areGroupSettings, parseAssignments, settingValues } from './settings.js';
 

@@ -5,6 +5,7 @@ import { requestBackup } from '@lolraft/sharding/internal';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { Call, OnlineCall } from '../command.js';
 import { hasShards } from './shards/has-shards.js';
+import { noteOtherGroups } from './one-group.js';
 import { isKeyValueServer } from './key-value-server.js';
 
 /** Reads a state to its end, which verifies its checksums. raftctl does not know the app, so it only counts bytes. */
@@ -39,7 +40,11 @@ export async function save(call: SaveCall, file: string): Promise<number> {
     saveSnapshot(saving, file, { client, node: await nodeOf(client, options) }, readState);
   if (namedGroup !== undefined) return saveGroup(countBytes);
   const target = options.node === undefined ? connection : { ...connection, endpoints: [options.node] };
-  if (!(await hasShards(target))) return saveGroup(countUnsharded);
+  if (!(await hasShards(target))) {
+    const code = await saveGroup(countUnsharded);
+    await noteOtherGroups(call, 'the file has only');
+    return code;
+  }
   if (options.node !== undefined) throw oneGroupOnly();
   // Its leases span shards, so only kvs can join them.
   if (await isKeyValueServer(client))

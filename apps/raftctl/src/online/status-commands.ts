@@ -10,19 +10,27 @@ import {
   statusWarnings,
   table,
 } from '@lolraft/cli';
-import type { MemberStatus, NodeStatus } from '@lolraft/raft-core';
-import { type Problem, replicationOf, asStated, warningOf, problemToJson } from '@lolraft/raft-client/internal';
+import { DEFAULT_GROUP, type MemberStatus, type NodeStatus } from '@lolraft/raft-core';
+import {
+  type Problem,
+  replicationOf,
+  asStated,
+  warningOf,
+  problemToJson,
+  withUncovered,
+} from '@lolraft/raft-client/internal';
 import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
 import { declarationOf } from '../membership/declared.js';
 import { tolerance } from '../membership/steps.js';
-import { isGroupElsewhere } from './shards/group-hosts.js';
+import { findAllGroups, isGroupElsewhere } from './find-groups.js';
 import { hasShards } from './shards/has-shards.js';
 import { surveyNodes, requireResponse } from './nodes.js';
-import { withOtherGroups } from './other-groups.js';
-import { type Status, statusOf } from './service-nodes.js';
+import { groupLines } from './group-table.js';
+import { type StatusOfGroups, withOtherGroups } from './other-groups.js';
+import { statusOf } from './service-status.js';
 
 const MEMBERS = ['ID', 'ROLE', 'ADDRESS', 'STORE', 'PRIORITY', 'MATCH', 'LAG', 'CONNECTED'];
 
@@ -67,12 +75,21 @@ async function members(call: OnlineCall<{ readonly asFile?: true }>): Promise<nu
   return EXIT.ok;
 }
 
-/** Drops endpoints that lack the group. With shards, that is normal and not a failure. */
-async function withoutOtherHosts(call: OnlineCall, found: Status): Promise<Status> {
+/** Drops endpoints that lack the group. That is no failure with shards, or if the group is named. */
+async function withoutOtherHosts(call: OnlineCall, found: StatusOfGroups): Promise<StatusOfGroups> {
   const { answers, best } = found.nodes;
   const own = answers.filter((each) => 'status' in each || each.id !== undefined || !isGroupElsewhere(each.error));
-  if (best === undefined || own.length === answers.length || !(await hasShards(call.connection))) return found;
+  if (best === undefined || own.length === answers.length) return found;
+  if (call.namedGroup === undefined && !(await hasShards(call.connection))) return found;
   return groupStatus({ answers: own, best });
+}
+
+/** Each group's status has the node's backup. Without shards, that covers only the default group, if it exists. */
+async function withBackupOfNamed(call: OnlineCall, found: StatusOfGroups): Promise<StatusOfGroups> {
+  const { namedGroup = DEFAULT_GROUP, client, connection, endpoints } = call;
+  const backup = found.backup && withUncovered(found.backup, [namedGroup]);
+  if (namedGroup === DEFAULT_GROUP || backup?.uncovered === undefined || (await hasShards(connection))) return found;
+  return (await findAllGroups(client, endpoints)).running.has(DEFAULT_GROUP) ? { ...found, backup } : found;
 }
 
 /** No node knows this certificate. */
@@ -89,14 +106,20 @@ async function status(call: OnlineCall<{ readonly strict?: true }>): Promise<num
   // This comes first, because an expired certificate fails the survey.
   for (const { text } of own) call.terminal.note(`raftctl: warning: ${text}`);
   const found = await healthReport(async () => {
-    const surveyed = await withoutOtherHosts(call, await withOtherGroups(call, await statusOf(call)));
+    const all = await withOtherGroups(call, await statusOf(call));
+    const surveyed = await withBackupOfNamed(call, await withoutOtherHosts(call, all));
     return { ...surveyed, problems: [...surveyed.problems, ...own] };
   });
   const { nodes, shards, problems, isHealthy, mayFail, backup = { state: 'unknown' }, backupLine, summary } = found;
   if (shards === undefined && !problems.some(({ kind }) => kind === 'waiting')) requireResponse(nodes);
+  const { groups } = found;
+  const group = nodes.best?.group;
+  const isOneOfSeveral = group !== undefined && (group !== DEFAULT_GROUP || (groups ?? shards) !== undefined);
   call.show(
     () => [
       ...(nodes.answers.length > 0 ? [statusTable(nodes)] : []),
+      ...(isOneOfSeveral ? [`the lines above are about group ${group}`] : []),
+      ...(groups === undefined ? [] : ['', ...groupLines(groups)]),
       ...(shards === undefined ? [] : ['', ...shards.lines]),
       backupLine,
       summary,
@@ -106,7 +129,9 @@ async function status(call: OnlineCall<{ readonly strict?: true }>): Promise<num
       mayFail,
       backup,
       problems: problems.map(problemToJson),
+      group,
       nodes: nodes.answers.map(responseToJson),
+      groups,
       shards: shards?.health,
     }),
   );

@@ -5,7 +5,8 @@ import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { absentAdvice } from './absent-member.js';
 import { noteHeldBack } from './held-back.js';
-import { hasShards, noteOneGroup } from './shards/has-shards.js';
+import { noteOneGroup, noteOtherGroups } from './one-group.js';
+import { hasShards } from './shards/has-shards.js';
 import { surveyNodes } from './nodes.js';
 
 /** The known details of one member's build. */
@@ -103,6 +104,7 @@ async function raise(call: OnlineCall<RaiseFlags>, text: string | undefined): Pr
     return raiseGroups(call, wanted, (from, to) => isConfirmed(call, from, to));
   }
   const { best, members, highest } = await survey(call);
+  await noteOtherGroups(call, 'this raises only');
   const heldBackBy = noteHeldBack(
     call,
     members.map(({ id, versions }) => ({ id, max: versions?.max })),

@@ -12,6 +12,7 @@ import { warnOfUnknownOptions, type FailedCheck, failedChecks } from '@lolraft/r
 import { ApplyLag } from './apply-lag.js';
 import { type Barrier, CatchUp } from './catch-up.js';
 import { type Check, type CheckResult, isPassed } from './check.js';
+import { optionalGroupResults } from './optional-groups.js';
 import { type CheckedGroup, type Placement, placementResults } from './placement.js';
 
 export interface HealthOptions {
@@ -45,6 +46,8 @@ export class Health implements Disposable {
   #placement: Placement | undefined;
   #unwatch: (() => void) | undefined;
   #isDraining = false;
+  /** @internal If set before `attach`, only these groups decide about liveness and readiness. Others give warnings. */
+  requiredGroups: readonly string[] | undefined;
 
   constructor(options: HealthOptions = {}) {
     warnOfUnknownOptions('Health', options, { live: true, ready: true, notes: true, maxApplyLag: true });
@@ -57,6 +60,7 @@ export class Health implements Disposable {
     this.#placement = placement;
     const limit = this.#options.maxApplyLag ?? DEFAULT_MAX_APPLY_LAG;
     const watch = (id: GroupId, group: RaftGroup): void => {
+      if (!this.#isRequired(id)) return;
       this.#watched.set(id, { group, catchUp: new CatchUp(group, barrier), lag: new ApplyLag(limit) });
     };
     for (const [id, group] of host.groups) watch(id, group);
@@ -75,6 +79,10 @@ export class Health implements Disposable {
     this.#unwatch = () => {
       for (const unsubscribe of unsubscribers) unsubscribe();
     };
+  }
+
+  #isRequired(group: GroupId): boolean {
+    return this.requiredGroups?.includes(group) ?? true;
   }
 
   /** Reports the server as not ready from now on, because it is shutting down. */
@@ -107,7 +115,13 @@ export class Health implements Disposable {
     const notes = warnings.filter(
       ({ name, problem }) => problem !== undefined || failed.every(({ kind }) => kind !== name),
     );
-    return [...this.#hostResults(), ...ready, ...notes];
+    const optional = [...(this.#host?.groups.values() ?? [])].filter(({ id }) => !this.#isRequired(id));
+    return [
+      ...this.#hostResults(),
+      ...optionalGroupResults(optional.map((group) => group.status())),
+      ...ready,
+      ...notes,
+    ];
   }
 
   /** @internal Whether `ready` passes. It runs no note, and a check that throws has failed. */

@@ -5,6 +5,7 @@ import type { Check } from '../health/check.js';
 import { DelayMonitor } from '../health/delay-monitor.js';
 import { Health } from '../health/health.js';
 import { healthRoutesWith } from '../health/routes.js';
+import { stoppedGroupsCheck, stoppedGroupsMetrics } from '../health/stopped-groups.js';
 import type { Route } from '../http/route.js';
 import { HttpServer, type HttpServerOptions } from '../http/server.js';
 import type { Log } from '../log/log.js';
@@ -92,29 +93,50 @@ export class Monitoring {
     if (page !== undefined) log.info({ url: this.http.url + page.path }, 'status page');
   }
 
-  /** Begins to count, and returns the service for `raftctl metrics`. @param sources the metrics of the app. */
-  countMetrics(host: RaftHost, sources: readonly MetricSource[]): MountedService {
+  /** Begins to count, and returns the service for `raftctl metrics`. @param ofApp the metrics of the app. */
+  countMetrics(host: RaftHost, ofApp: readonly MetricSource[]): MountedService {
+    const sources = [...ofApp, stoppedGroupsMetrics(host)];
     this.#counted = new CountedMetrics(host);
     this.#sources = [this.#counted, ...sources];
     for (const source of this.#sources) this.#options.metricsPage?.attach(source);
     return new MetricsService(host, { metrics: this.#counted, sources: [...sources, this.#problemMetrics] }).mounted;
   }
 
-  /** Call it once the host and its app have started. */
-  attach(host: RaftHost, app: AppParts, caller: StatusCaller): void {
+  /**
+   * Call it once the host and its app have started.
+   * @param groups Those of the node's options. Without shards, no other group can make the node unready.
+   */
+  attach(host: RaftHost, app: AppParts, caller: StatusCaller, groups: readonly string[]): void {
     // Not earlier, because a start may block the event loop without harm.
     this.#delays = new DelayMonitor(host);
     this.notes.push(...this.#delays.checks);
-    this.health.attach(host, app.barrier, app.placement?.());
-    // With shards, each status request of a group would check all groups of the host.
-    if (app.placedGroup === undefined)
+    if (app.placedGroup === undefined) {
+      this.health.requiredGroups = groups;
+      this.notes.push(stoppedGroupsCheck(host));
+      const isReady = this.#readinessOf(groups.length);
+      // With shards, each status request of a group would check all groups of the host.
       host.deployStatus = () => {
         const lastMigration = app.lastMigration?.();
-        return { ready: this.health.isReady(), ...(lastMigration && { lastMigration }) };
+        return { ready: isReady(), ...(lastMigration && { lastMigration }) };
       };
+    }
+    this.health.attach(host, app.barrier, app.placement?.());
     this.#problems.attach(app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller));
     this.#page?.attach(host, () => app.overview?.());
     this.#hasStarted = true;
+  }
+
+  /**
+   * A survey requests the status of each group, and each response checks all required groups. So a result is reused,
+   * for a millisecond for each group after the first.
+   */
+  #readinessOf(groups: number): () => boolean {
+    let latest = { until: -Infinity, isReady: false };
+    return () => {
+      const now = performance.now();
+      if (now >= latest.until) latest = { until: now + groups - 1, isReady: this.health.isReady() };
+      return latest.isReady;
+    };
   }
 
   /** The metrics of the host and the app, in the text format of Prometheus. */

@@ -186,7 +186,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     if (archive && schedule && backup.dataDirectory !== undefined)
       await recordArchiveLocation(backup.dataDirectory, schedule.to, archive, log);
     archiver?.start(host, origin);
-    monitoring.attach(host, app, { transport: clients, credential });
+    monitoring.attach(host, app, { transport: clients, credential }, options.groups);
     logWaiting(host, membership, cluster, autoRenew === true, log);
     const closeArchive = opened?.[Symbol.dispose];
     const stop = async (): Promise<void> => {

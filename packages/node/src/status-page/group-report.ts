@@ -1,6 +1,10 @@
 import {
   type ClusterReport,
+  combineGroups,
   diagnose,
+  type Diagnosis,
+  groupStatesText,
+  groupsText,
   hasUnfitBuild,
   isRefusal,
   isWaitingError,
@@ -14,15 +18,16 @@ import {
   withoutNote,
 } from '@lolraft/raft-client/internal';
 import type { NodeStatus } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+
+const CHANGING = 'a change of members is under way';
 
 /**
  * Describes one group by the responses of its members.
  * @param own The status of the node that serves the page.
- * @param group Its name, if the page shows several groups.
  */
-export function groupReport(own: NodeStatus, { answers }: Survey, group?: string): ClusterReport {
-  const suffix = group === undefined ? '' : ` in group ${group}`;
-  const { best = own, members, leader, problems, quorums, backlogs, backup } = diagnose(answers, own, suffix);
+export function groupReport(own: NodeStatus, { answers }: Survey): ClusterReport {
+  const { best = own, members, leader, problems, quorums, backlogs, backup } = diagnose(answers, own);
   const learners = members.filter(({ role }) => role === 'learner').length;
   const ofLearners = learners === 0 ? '' : ` (${learners} ${learners === 1 ? 'learner' : 'learners'})`;
   const responding = members.filter(
@@ -39,12 +44,35 @@ export function groupReport(own: NodeStatus, { answers }: Survey, group?: string
       ['Term', String(best.term)],
       ['Commit index', best.commitIndex.toLocaleString('en-US')],
     ],
-    notes:
-      best.membership.joint || best.membership.catchingUp.length > 0
-        ? [`a change of members is under way${suffix}`]
-        : [],
-    members: members.map((member) => ({ ...rowOf(member, best), group })),
+    notes: isChanging(best) ? [CHANGING] : [],
+    members: members.map((member) => rowOf(member, best)),
   };
+}
+
+/**
+ * Describes several groups. Each node has one row, which is that of its first group.
+ * @param stopped The groups that the node stores, but does not run.
+ */
+export function groupsReport(diagnoses: readonly Diagnosis[], stopped: readonly string[]): ClusterReport {
+  const { problems, ...combined } = combineGroups(diagnoses, stopped);
+  const rows = new Map<string, MemberRow>();
+  for (const { best, members } of diagnoses)
+    for (const member of members) {
+      const id = hostOfReplica(member.id);
+      if (best !== undefined && !rows.has(id)) rows.set(id, { ...rowOf(member, best), id, group: best.group });
+    }
+  const changing = diagnoses.flatMap(({ best }) => (best !== undefined && isChanging(best) ? best.group : []));
+  return {
+    ...combined,
+    problems: problems.map(withoutNote),
+    summary: [['Groups', groupStatesText(combined.groups)]],
+    notes: changing.length === 0 ? [] : [`${CHANGING} in ${groupsText(changing)}`],
+    members: [...rows.values()],
+  };
+}
+
+function isChanging({ membership }: NodeStatus): boolean {
+  return membership.joint || membership.catchingUp.length > 0;
 }
 
 function rowOf(member: Member, best: NodeStatus): MemberRow {

@@ -1,15 +1,24 @@
 import {
   type ClientConnection,
   type ClientTransport,
+  DEFAULT_GROUP,
   type GroupId,
+  groupId,
   type NodeStatus,
   ProtocolError,
   type RaftHost,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { byCommand, byHand, type StatusSource, survey, unknownOf } from '@lolraft/raft-client/internal';
+import {
+  byHand,
+  compareNames,
+  diagnose,
+  type StatusSource,
+  surveyGroups,
+  unknownOf,
+} from '@lolraft/raft-client/internal';
 import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
-import { groupReport } from './group-report.js';
+import { groupReport, groupsReport } from './group-report.js';
 
 /** How a node requests the status of the other members. With an access policy, it needs the role `read`. */
 export interface StatusCaller {
@@ -17,45 +26,45 @@ export interface StatusCaller {
   readonly credential?: string | undefined;
 }
 
-/** @limit Groups that the status page surveys without shards. Each group costs one request for each member. */
-const MAX_GROUPS = 64;
 /** Milliseconds that a survey allows beyond its request. A handshake with TLS takes four round trips. */
 const CONNECT_TIME = 4_000;
-const TOO_MANY = unknownOf(
-  'notSurveyed',
-  `only the first ${MAX_GROUPS} groups of this node are checked`,
-  byCommand('raftctl status --group NAME', 'for the others, run'),
-);
 const NO_GROUP = unknownOf('notMember', 'this node runs no group', byHand('open the page of a member'));
 
 /** What a `StatusPage` shows of a host without shards: the survey of `raftctl status`, for each of its groups. */
 export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusSource {
   return async (signal) => {
-    const groups = [...host.groups.values()];
-    if (groups.length === 0) return { problems: [NO_GROUP], summary: [], members: [] };
+    // The default group comes first, because it is the one that the continuous backup covers.
+    const groups = new Map([...host.groups].sort(([a], [b]) => rank(a) - rank(b) || compareNames(a, b)));
     using peers = new PeerConnections(caller, signal);
-    const reports = await Promise.all(
-      groups.slice(0, MAX_GROUPS).map(async (group) => {
-        const own = group.status();
+    const ownStatuses = new Map<string, NodeStatus>();
+    const surveys = await surveyGroups(
+      async (name, address, timeout) => {
+        const id = groupId(name);
+        if (address !== host.address) return await peers.status(address, id, timeout + CONNECT_TIME);
         // The node may be unable to dial its own address, or lack the right to call itself.
-        const status = (address: string, { timeout }: { readonly timeout: number }): Promise<NodeStatus> =>
-          address === host.address
-            ? Promise.resolve({ ...own, ...host.condition() })
-            : peers.status(address, group.id, timeout + CONNECT_TIME);
-        return groupReport(own, await survey({ status }, [host.address]), groups.length > 1 ? group.id : undefined);
-      }),
+        const own = host.group(id).status();
+        ownStatuses.set(id, own);
+        return { ...own, ...host.condition() };
+      },
+      new Map([...groups.keys()].map((id) => [id, [host.address]])),
     );
-    if (reports.length === 1 && reports[0] !== undefined) return reports[0];
-    return {
-      problems: [...reports.flatMap(({ problems }) => problems), ...(groups.length > MAX_GROUPS ? [TOO_MANY] : [])],
-      quorums: reports.flatMap(({ quorums = [] }) => quorums),
-      backlogs: reports.flatMap(({ backlogs = [] }) => backlogs),
-      summary: [['Groups', String(groups.length)]],
-      notes: reports.flatMap(({ notes = [] }) => notes),
-      members: reports.flatMap(({ members }) => members),
-    };
+    // A group that has left this node during the survey is no problem.
+    const found = [...groups].flatMap(([id, group], i) => {
+      const [own, survey] = [ownStatuses.get(id), surveys[i]];
+      return own && survey && host.groups.get(id) === group ? [{ own, survey }] : [];
+    });
+    const stopped = host.stoppedGroups();
+    const [first] = found;
+    if (first === undefined) return { problems: [NO_GROUP], summary: [], members: [] };
+    if (found.length + stopped.length === 1) return groupReport(first.own, first.survey);
+    return groupsReport(
+      found.map(({ own, survey }) => diagnose(survey.answers, own)),
+      stopped,
+    );
   };
 }
+
+const rank = (group: GroupId): number => (group === DEFAULT_GROUP ? 0 : 1);
 
 /** The connections of one survey, which all groups share. New ones also show a handshake that has begun to fail. */
 class PeerConnections implements Disposable {

@@ -25,7 +25,7 @@ import { isWaitingError } from './waiting.js';
 import { recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
 import { loadingProblem } from './local-problems.js';
 
-interface Diagnosis extends Findings {
+export interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
   readonly best: NodeStatus | undefined;
   readonly members: readonly Member[];
@@ -42,9 +42,8 @@ const START_ALL = byHand(
  * Finds the problems of one group.
  * @param own The status of the node that has made the survey. Then only the members of its cluster count. For a command
  * line, every endpoint counts.
- * @param suffix Names the group in the texts that are about it.
  */
-export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suffix = ''): Diagnosis {
+export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus): Diagnosis {
   const statuses = statusesOf(answers);
   const original = findOriginal(statuses);
   const best = [original, bestOf(statuses)].find((each) => each && each.clusterId === (own ?? each).clusterId) ?? own;
@@ -55,7 +54,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, suf
   const nodes = own === undefined ? withOtherNodes(members, answers, oldCopies) : members;
   const ofNodes = (find: (node: SurveyedNode) => Problem[]): Problem[] =>
     nodes.flatMap((node) => find(node).map((problem) => ({ subject: node.id, ...problem, endpoint: node.endpoint })));
-  const inGroup = (problem: Problem): Problem => ({ ...problem, text: problem.text + suffix });
+  const inGroup = (problem: Problem): Problem => (best ? { ...problem, groups: [best.group] } : problem);
   const ofHosts = (hasLeader: boolean): Problem[] =>
     ofNodes((node) => hostProblems(node, best, hasLeader)).map((problem) =>
       problem.kind === 'noReplica' ? inGroup(problem) : problem,

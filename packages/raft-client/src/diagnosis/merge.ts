@@ -1,21 +1,20 @@
 import type { Problem } from './problem.js';
 import { divergenceProblem } from './local-problems.js';
+import { compareNames } from './names.js';
 
 type OfNode = Pick<Problem, 'subject' | 'detail'>;
-
-const compare = (a = '', b = ''): number => a.localeCompare(b, 'en', { numeric: true });
 
 /** Sorted by key. */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [string, T[]][] {
   const groups = new Map<string, T[]>();
   for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return [...groups].sort(([a], [b]) => compare(a, b));
+  return [...groups].sort(([a], [b]) => compareNames(a, b));
 }
 
 function nodeList(items: readonly OfNode[]): string {
   return items
     .map(({ subject }) => subject)
-    .sort(compare)
+    .sort(compareNames)
     .join(', ');
 }
 
@@ -24,7 +23,7 @@ function mergeDetails(items: readonly OfNode[]): string {
   const groups = groupBy(items, ({ detail = '' }) => detail);
   return groups
     .map(([detail, same]) => (groups.length === 1 ? detail : `${nodeList(same)}: ${detail}`))
-    .sort(compare)
+    .sort(compareNames)
     .join('; ');
 }
 

@@ -32,6 +32,8 @@ export interface Problem extends Remedy {
   readonly severity: Severity;
   /** The node that has the problem. Undefined if it is one of the cluster. */
   readonly subject?: string | undefined;
+  /** The groups that have the problem. Undefined if it is one of a node, or of shards. */
+  readonly groups?: readonly string[] | undefined;
   /** The name of the `ProblemCheck` that has failed. `text` then begins with the subject. */
   readonly check?: string;
   /** Only for people. */
@@ -62,8 +64,8 @@ export function problemLine({ note, text, detail, advice }: Problem): string {
 
 /** For `status --json`. */
 export function problemToJson(problem: Problem): object {
-  const { kind, severity, subject, text, detail, advice, command } = problem;
-  return { kind, severity, subject, failing: failsStatus(problem), text, detail, advice, command };
+  const { kind, severity, subject, groups, text, detail, advice, command } = problem;
+  return { kind, severity, subject, groups, failing: failsStatus(problem), text, detail, advice, command };
 }
 
 /** For the views whose readers need no token. */

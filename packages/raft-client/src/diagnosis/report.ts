@@ -9,7 +9,7 @@ export interface MemberRow {
   readonly id: string;
   readonly address: string;
   readonly state: MemberState | 'not serving';
-  /** Set only if the node has several groups without shards. */
+  /** The group that the row describes. Set only if the node has several groups without shards. */
   readonly group?: string | undefined;
   readonly role?: string | undefined;
   /** Entries behind the leader. */
@@ -67,6 +67,15 @@ export interface TaskRow {
   readonly lag: number;
 }
 
+/** One of several groups without shards. */
+export interface GroupRow {
+  readonly group: string;
+  /** `degraded`: it commits, but a member does not do its part. `stopped`: it is stored, and is not known to run. */
+  readonly state: 'healthy' | 'degraded' | 'unavailable' | 'stopped' | 'unknown';
+  readonly leader: string | undefined;
+  readonly members: readonly { readonly id: string; readonly address: string }[];
+}
+
 export interface ShardRow {
   readonly group: string;
   /** The first key. Undefined if keys are hidden. */
@@ -95,6 +104,8 @@ export interface ClusterReport extends Partial<Findings> {
   readonly members: readonly MemberRow[];
   /** The least healthy ones come first. */
   readonly shards?: readonly ShardRow[];
+  /** The least healthy ones come first. */
+  readonly groups?: readonly GroupRow[];
   readonly moves?: readonly MoveRow[];
   readonly app?: AppOverview | undefined;
 }

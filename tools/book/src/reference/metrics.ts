@@ -7,6 +7,7 @@ import type { Sources } from './sources.js';
 const SECTIONS = {
   lol_problems: 'Health',
   lol_nodes_: 'Health',
+  lol_group_: 'Health',
   lol_app_: 'Declared apps',
   lol_raft_: 'Raft',
   lol_credential_: 'Certificates and tokens',

@@ -17,6 +17,7 @@ import type { OnlineCall } from '../../command.js';
 import { changeText } from '../../membership/change-text.js';
 import { configurationOf } from '../../membership/configuration.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
+import { noteOtherGroups } from '../one-group.js';
 import { checkRemovalDates } from './removal-dates.js';
 
 const INTERVAL_MS = 500;
@@ -53,6 +54,7 @@ export async function confirmAndChange(
   );
   if (added.length > 0 && call.namedGroup !== undefined)
     await (await import('./new-members.js')).checkNewMembers(call.connection, added);
+  await noteOtherGroups(call, 'this changes only');
   const isAttended = terminal.canAsk && terminal.isAttended === true;
   if (json || options.yes === true || !isAttended || !changes.some(isIrreversible)) return makeChange(call, changes);
   const status = await client.status();

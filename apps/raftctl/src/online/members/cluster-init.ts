@@ -14,7 +14,8 @@ import {
 } from '@lolraft/raft-core';
 import { describeWaitingNode, requestInit, restoreConflict, type WaitingNode } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
-import { isGroupElsewhere, locateGroup } from '../shards/group-hosts.js';
+import { isGroupElsewhere } from '../find-groups.js';
+import { locateGroup } from '../shards/group-hosts.js';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Milliseconds for the whole command, unless --timeout is given. */

@@ -8,7 +8,7 @@ import { configurationOf } from '../../membership/configuration.js';
 import { type DeclaredMembership, parseDeclared } from '../../membership/declared.js';
 import { changesTo, type Plan } from '../../membership/plan.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
-import { noteOneGroup } from '../shards/has-shards.js';
+import { noteOneGroup } from '../one-group.js';
 import { type ChangeFlags, makeChange } from './change.js';
 
 const HELP = `

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { diagnose, failsStatus, type NodeResponse } from '@lolraft/raft-client/internal';
 import { RaftError } from '@lolraft/raft-core';
 import type { OnlineCall } from '../../command.js';
-import { statusOf } from '../service-nodes.js';
+import { statusOf } from '../service-status.js';
 import { RETRY_MS } from './cluster-init.js';
 
 /** Milliseconds within which the members of a new cluster normally start, even on busy machines. */

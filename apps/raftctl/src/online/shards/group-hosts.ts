@@ -1,16 +1,11 @@
 import type { Connection } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
-
-/** Whether a request has reached a host that lacks the group, and has had no effect. */
-export function isGroupElsewhere(error: unknown): boolean {
-  if (!(error instanceof RaftError) || error.outcome !== 'not_applied') return false;
-  return error.code === 'GROUP_NOT_FOUND' || error.code === 'GROUP_REMOVED' || isGroupElsewhere(error.cause);
-}
+import { DEFAULT_GROUP, SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { findAllGroups, isGroupElsewhere } from '../find-groups.js';
 
 /**
- * With shards, an endpoint may lack the group. The command then runs at the hosts that the endpoint's map names.
+ * An endpoint may lack the group. The command then runs at the hosts that have it.
  * @param orDirectory Whether the command runs in the directory if the service has no such group.
  */
 export async function atGroupHosts<T>(
@@ -34,7 +29,7 @@ export async function atGroupHosts<T>(
   }
 }
 
-/** Finds the group's hosts in the newest map that any endpoint has. Returns no endpoints if there are no shards. */
+/** Finds the group's hosts in the newest map that any endpoint has. Without shards, it asks the nodes. */
 export async function locateGroup(
   connection: Connection,
   orDirectory: boolean,
@@ -47,7 +42,10 @@ export async function locateGroup(
   });
   const maps = await Promise.all(connection.endpoints.map((address) => mapAt(client, address)));
   const [newest] = maps.filter((map) => map !== undefined).sort((a, b) => b.epoch - a.epoch);
-  if (newest === undefined) return { group: connection.group, endpoints: [], isGone: false };
+  if (newest === undefined) {
+    const found = connection.group === DEFAULT_GROUP ? undefined : await findAllGroups(client, connection.endpoints);
+    return { group: connection.group, endpoints: found?.running.get(connection.group) ?? [], isGone: false };
+  }
   const has = (id: string): boolean => Object.hasOwn(newest.groups, id);
   const group = orDirectory && !has(connection.group) ? (newest.directory ?? connection.group) : connection.group;
   return { group, endpoints: addressesOf(newest, group), isGone: !has(group) };

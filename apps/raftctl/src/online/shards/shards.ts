@@ -14,7 +14,7 @@ import {
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { boundaryKey } from './boundary-key.js';
-import { isGroupElsewhere } from './group-hosts.js';
+import { isGroupElsewhere } from '../find-groups.js';
 import type { ShardAction, ShardFlags } from './shard-actions.js';
 import { applyPlans, changeLine, confirmPlan, timeoutOf } from './shard-plans.js';
 import { policy } from './shard-policy.js';

@@ -13,7 +13,7 @@ import { renderChart } from './chart.js';
 import { type Content, Html, html } from './html.js';
 import { refresh } from './refresh.js';
 import { STYLE } from './style.js';
-import { callTable, errorTable, memberTable, moveTable, shardTable, taskTable, utcText } from './tables.js';
+import { callTable, errorTable, groupTable, memberTable, moveTable, shardTable, taskTable, utcText } from './tables.js';
 
 export interface PageContent {
   readonly node: string;
@@ -52,12 +52,12 @@ export function pageHeaders(): Record<string, string> {
 
 /** The page names no path, so it works under any prefix. `main` always has the same children, as `refresh` needs. */
 export function renderPage({ node, cluster, report, charts, page: wanted, time }: PageContent): string {
-  const { summary, members, shards = [], moves = [], notes = [], app } = report;
+  const { summary, members, shards = [], groups = [], moves = [], notes = [], app } = report;
   const { calls = [], errors = [], tasks = [] } = app ?? {};
   const merged = mergeProblems(report.problems);
   const problems = WORST_FIRST.flatMap((level) => merged.filter(({ severity }) => severity === level));
   const headline = headlineOf(problems);
-  const pages = Math.max(...[members, shards, moves, calls, errors, tasks].map(pageCount));
+  const pages = Math.max(...[members, shards, groups, moves, calls, errors, tasks].map(pageCount));
   const page = Math.min(wanted, pages);
   const counted = `at ${node} since its start; only a leader counts commands and tasks`;
   const ofApp = app === undefined ? [] : appFacts(app);
@@ -97,7 +97,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   <section id="calls">${callTable(rowsOf(calls, page), counted)}</section>
   <section id="charts">${chartList(charts, node)}</section>
   <section id="moves">${moveTable(rowsOf(moves, page))}</section>
-  <section id="shards">${shardTable(rowsOf(shards, page))}</section>
+  <section id="shards">${shardTable(rowsOf(shards, page))}${groupTable(rowsOf(groups, page), node)}</section>
   <section>${pages > 1 && pageLinks(page, pages)}</section>
 </main>
 <script>${new Html(script())}</script>

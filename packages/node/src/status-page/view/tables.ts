@@ -3,6 +3,7 @@ import type {
   AppOverview,
   CallRow,
   ErrorRow,
+  GroupRow,
   MemberRow,
   MoveRow,
   ShardRow,
@@ -10,7 +11,7 @@ import type {
 } from '@lolraft/raft-client/internal';
 import { type Content, type Html, html } from './html.js';
 
-type State = MemberRow['state'] | ShardRow['state'];
+type State = MemberRow['state'] | ShardRow['state'] | GroupRow['state'];
 /** A `wide` column gets twice the width on a phone. */
 type Column<Row> = readonly [title: string, cell: (row: Row) => Content, style?: 'number' | 'wide'];
 
@@ -19,6 +20,7 @@ const TONES: Readonly<Record<State, string>> = {
   healthy: 'ok',
   unknown: 'unknown',
   'under-replicated': 'warning',
+  degraded: 'warning',
   unavailable: 'error',
   waiting: 'error',
   down: 'error',
@@ -66,6 +68,16 @@ export function memberTable(rows: readonly MemberRow[], self: string, app?: AppO
     ['App version', ({ id }) => appVersions.get(id), 'number'],
     app === undefined ? ['Version', ({ version }) => version] : ['lol version', ({ version }) => version, 'wide'],
   ]);
+}
+
+export function groupTable(rows: readonly GroupRow[], node: string): Content {
+  const columns: Column<GroupRow>[] = [
+    ['Group', ({ group }) => html`<b>${group}</b>`],
+    ['State', badge],
+    ['Leader', ({ leader }) => leader ?? 'none'],
+    ['Members', ({ members }) => members.map(({ id }) => id).join(', '), 'wide'],
+  ];
+  return table('Groups', rows, columns, `that ${node} stores`);
 }
 
 export function shardTable(rows: readonly ShardRow[]): Content {

@@ -254,6 +254,11 @@ export class HostGroups {
     return this.#stateOf(id) === 'removed' ? this.#deps.storage.numberOf(id) : undefined;
   }
 
+  /** A group also passes through `#stopped` while it is created, started or removed. */
+  listStopped(): GroupId[] {
+    return [...this.#stopped.keys()].filter((id) => !this.#changes.has(id));
+  }
+
   /** Stops all groups and aborts their pending operations. */
   close(): void {
     this.#isClosed = true;

@@ -546,6 +546,11 @@ export class RaftHost {
     return this.#groups.list();
   }
 
+  /** @internal The stored groups that do not run, apart from those that are being created, started or removed. */
+  stoppedGroups(): GroupId[] {
+    return this.#groups.listStopped();
+  }
+
   /**
    * Creates a group on this host: either a new group, on each of its initial members, or a replica of a group that
    * runs elsewhere. Resolves when the group runs here. A leader may not be known yet.
