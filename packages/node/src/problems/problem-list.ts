@@ -21,8 +21,6 @@ import { SharedSurvey } from './shared-survey.js';
  * known error is checked more often, so that its end shows soon.
  */
 const INTERVAL_PER_MEMBER = { usual: 3_000, afterError: 700 };
-/** Without shards, each group costs a request for each member. With more groups, the interval grows in proportion. */
-const GROUPS_PER_INTERVAL = 100;
 /** Milliseconds after which a survey that has not ended makes the last one void. */
 const MAX_SURVEY_TIME = 15_000;
 
@@ -67,12 +65,10 @@ export class ProblemList implements Disposable {
 
   /** Begins a background survey if one is due. Call it regularly. */
   poll(): void {
-    const { members, groups = [], problems } = this.#survey?.latest ?? onlyProblems();
+    const { members, problems } = this.#survey?.latest ?? onlyProblems();
     const { usual, afterError } = INTERVAL_PER_MEMBER;
     const interval = problems.some(({ severity }) => severity === 'error') ? afterError : usual;
-    this.#survey?.startIfOlder(
-      interval * Math.max(1, members.length) * Math.max(1, groups.length / GROUPS_PER_INTERVAL),
-    );
+    this.#survey?.startIfOlder(interval * Math.max(1, members.length) * this.#survey.scale);
   }
 
   /** The result of the last survey. It never waits. */
@@ -83,7 +79,7 @@ export class ProblemList implements Disposable {
       return this.#withOwnChecks(onlyProblems(errorOf('waiting', text, WAITING, { subject: this.#node })));
     }
     return this.#withOwnChecks(
-      survey.runningFor > MAX_SURVEY_TIME ? onlyProblems(OVERDUE) : (survey.latest ?? onlyProblems()),
+      survey.runningFor > MAX_SURVEY_TIME * survey.scale ? onlyProblems(OVERDUE) : (survey.latest ?? onlyProblems()),
     );
   }
 

@@ -6,6 +6,8 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 const INTERVAL = 1_000;
 const WAIT = 1_000;
 const MAX_AGE = 10_000;
+/** Without shards, each group costs a request for each member. With more groups, the times grow in proportion. */
+const USUAL_GROUPS = 100;
 
 export interface SurveyResult {
   /** Undefined if no recent survey has ended. */
@@ -40,6 +42,11 @@ export class SharedSurvey implements Disposable {
     return this.#waiting === undefined ? 0 : this.#clock.now() - this.#startedAt;
   }
 
+  /** The factor for intervals and time limits, by the size of the last survey. At least 1. */
+  get scale(): number {
+    return Math.max(1, (this.#latest?.groups?.length ?? 0) / USUAL_GROUPS);
+  }
+
   /** Begins a survey, unless one runs, or has ended within `maxAge` milliseconds. */
   startIfOlder(maxAge: number): void {
     if (this.#waiting !== undefined || this.#age < maxAge) return;
@@ -56,9 +63,11 @@ export class SharedSurvey implements Disposable {
 
   /** Resolves within a second, even if nodes hang. */
   async read(): Promise<SurveyResult> {
-    this.startIfOlder(INTERVAL);
+    const { scale } = this;
+    this.startIfOlder(INTERVAL * scale);
     await this.#waiting;
-    return { report: this.#age < MAX_AGE ? this.#latest : undefined, isCurrent: this.#waiting === undefined };
+    const isCurrent = this.#waiting === undefined || this.runningFor < WAIT * (scale - 1);
+    return { report: this.#age < MAX_AGE * scale ? this.#latest : undefined, isCurrent };
   }
 
   get #age(): number {

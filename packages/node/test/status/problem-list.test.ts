@@ -45,6 +45,26 @@ describe('the list of problems of a node', () => {
     expect([surveys, kindsOf(list)]).to.deep.equal([2, ['notSurveyed']]);
   });
 
+  it('surveys 1,000 groups less often for its viewers, and allows more time for that', async () => {
+    const clock = new VirtualClock();
+    const row = { group: 'a', state: 'healthy', leader: 'n1', members: [] } as const;
+    const report = { ...reportOf(), groups: Array.from({ length: 1_000 }, () => row) };
+    let surveys = 0;
+    using list = new ProblemList('n1', () => [], clock);
+    list.attach(() => (++surveys === 1 ? Promise.resolve(report) : new Promise(() => undefined)));
+    const view = async (after: number): Promise<unknown[]> => {
+      await clock.advance(after);
+      const [{ problems }] = await Promise.all([list.current(), clock.advance(1_000)]);
+      return [surveys, ...problems.map(({ kind }) => kind)];
+    };
+    expect([await view(0), await view(5_000), await view(5_000), await view(10_000)]).to.deep.equal([
+      [1],
+      [1],
+      [2],
+      [2, 'notSurveyed'],
+    ]);
+  });
+
   it('has no notes, which may quote the app', async () => {
     using list = new ProblemList('n1', () => [], new VirtualClock());
     list.attach(() => Promise.resolve(reportOf({ ...down('refused'), note: 'a secret' })));
