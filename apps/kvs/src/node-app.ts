@@ -24,6 +24,7 @@ import {
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
 import { mayLackUnit, warnOnce } from '@lolraft/raft-core/internal';
+import { PORT_SETTINGS, type PortSettings, portSettingsOf } from './api/etcd/port-settings.js';
 import type { KvsApp } from './machine/app.js';
 import { EarlyWarnings } from './early-warnings.js';
 import { explainEtcdDirectory, REFUSED_ETCD_FLAGS } from './etcd-counterparts.js';
@@ -36,7 +37,7 @@ import { STATS_QUERY } from './machine/state/stats-query.js';
 import { StateFolders } from './service/state-folders.js';
 import { NodeMaintenance } from './service/maintenance/node-maintenance.js';
 
-export interface KvsSettings {
+export interface KvsSettings extends PortSettings {
   readonly maxValueBytes: number;
   /** The quota of all groups together. */
   readonly quotaBytes: number;
@@ -132,17 +133,19 @@ function placementOf(input: RawSettings): { readonly replicas: number | undefine
   return { replicas, zone };
 }
 
-/** Also accepts a URL, as etcd does. Its scheme must match whether the node has a TLS certificate. */
+/** Also accepts a URL, as etcd does. Its scheme must match whether the port has a TLS certificate. */
 function etcdListenOf(input: RawSettings): string | undefined {
   const value = text(input, 'etcdListen');
   if (value === undefined || !/^https?:/.test(value)) return value;
   if (!URL.canParse(value) || value.includes(','))
     throw new InvalidArgumentError(`etcdListen takes one address, like 127.0.0.1:2379, not ${JSON.stringify(value)}`);
   const { protocol, host } = new URL(value);
-  const scheme = input['tlsCert'] === undefined ? 'http:' : 'https:';
+  const certificate = input['certFile'] === undefined ? 'tlsCert' : 'certFile';
+  const scheme = input[certificate] === undefined ? 'http:' : 'https:';
   if (protocol !== scheme)
     throw new InvalidArgumentError(
-      `etcdListen begins with ${protocol}, but ${scheme === 'http:' ? 'without' : 'with'} tlsCert it is ${scheme}`,
+      `etcdListen begins with ${protocol}, but ${scheme === 'http:' ? 'without' : 'with'} ${certificate} it is ${scheme}` +
+        (scheme === 'http:' ? ' (certFile and keyFile give a certificate to this port alone)' : ''),
     );
   return host;
 }
@@ -213,6 +216,7 @@ export const KVS: NodeApp<KvsSettings> = {
       flag: '--etcd-members <list>',
       description: "where clients of etcd's API reach the members, like n1=http://one.example:2379,n2=...",
     },
+    ...PORT_SETTINGS,
     {
       key: 'cors',
       flag: '--cors <origins>',
@@ -262,12 +266,14 @@ export const KVS: NodeApp<KvsSettings> = {
     httpMembers: httpMembersOf(input),
     etcdListen: etcdListenOf(input),
     etcdMembers: memberUrlsOf(input, 'etcdMembers'),
+    ...portSettingsOf(input),
     cors: corsOf(input),
     shards: shardsOf(input),
     ...placementOf(input),
     shardTokenFile: text(input, 'shardTokenFile'),
   }),
   directory: ({ shards }) => (shards === undefined ? undefined : DIRECTORY),
+  portFiles: ({ certFile, keyFile, trustedCaFile }) => ({ certFile, keyFile, trustedCaFile }),
   backup: KVS_BACKUP,
   async backupToRestore({ longRevisions, shards }, search, warn) {
     const { hasLongRevisions, withLongRevisions } = await import('./service/long-revisions.js');
@@ -374,6 +380,7 @@ export const KVS: NodeApp<KvsSettings> = {
             watches,
             lessor,
             cors: settings.cors,
+            clientCertAuth: settings.clientCertAuth,
             quotaUse: () => useOf(app.store, quota),
           };
           etcd = await EtcdServer.start({ ...own, listen: etcdListen, members: etcdMembers, maxValueBytes });

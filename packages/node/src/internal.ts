@@ -41,5 +41,5 @@ export { endOnSignal } from './run/end-on-signal.js';
 export type { AppParts, Composition } from './run/composition.js';
 export { Monitoring } from './run/monitoring.js';
 export { initializesItself, runNode, type RunningNode, type RunOptions } from './run/run-node.js';
-export { checkTls, NodeSecurity } from './security/node-security.js';
+export { checkTls, NodeSecurity, type PortFiles } from './security/node-security.js';
 export { parseDate } from '@lolraft/transport-kit/internal';

@@ -1,13 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { PeerCertificate } from 'node:tls';
-import {
-  type AccessRole,
-  type ClusterId,
-  grants,
-  PermissionDeniedError,
-  UnauthenticatedError,
-} from '@lolraft/raft-core';
-import { type AccessPolicy, Authenticator, checkPolicy, DEFAULT_NODE_NAME, NodeName } from '@lolraft/transport-kit';
+import { type AccessRole, grants, PermissionDeniedError, UnauthenticatedError } from '@lolraft/raft-core';
+import { type AccessPolicy, Authenticator, checkPolicy, type NodeName } from '@lolraft/transport-kit';
 
 const BEARER = /^bearer +(\S+)$/i;
 
@@ -19,21 +13,17 @@ export interface HttpCaller {
 
 /** Applies the node's access policy to the HTTP routes of an app. Health and metrics are exempt. */
 export class HttpAccess {
-  readonly #nodes: NodeName;
+  readonly #nodes: NodeName | undefined;
   readonly #requiresCertificate: boolean;
   #authenticator: Authenticator | undefined;
 
   /**
    * @param policy Undefined gives every caller full access.
+   * @param nodes Undefined if the callers' authority is not that of the nodes.
    * @param requiresCertificate Whether callers need a certificate even without a policy, as on the node's transport.
    */
-  constructor(
-    policy: AccessPolicy | undefined,
-    nodeName: string | undefined,
-    cluster: ClusterId,
-    requiresCertificate = false,
-  ) {
-    this.#nodes = new NodeName(nodeName ?? DEFAULT_NODE_NAME, cluster);
+  constructor(policy: AccessPolicy | undefined, nodes: NodeName | undefined, requiresCertificate = false) {
+    this.#nodes = nodes;
     this.#requiresCertificate = requiresCertificate;
     if (policy !== undefined) this.renew(policy);
   }

@@ -1,12 +1,12 @@
 import type { Monitoring, NodeSecurity } from '@lolraft/node/internal';
 import { PermissionDeniedError, type RaftHost, UnauthenticatedError } from '@lolraft/raft-core';
-import { nodeNameOf } from '@lolraft/transport-kit';
+import { DEFAULT_NODE_NAME, NodeName, nodeNameOf } from '@lolraft/transport-kit';
 import { revocationCheck } from '@lolraft/transport-kit/internal';
 import type { Logger } from 'pino';
 import { HttpAccess, type HttpCaller } from '../http/http-access.js';
 import { HttpForwarder } from '../http/http-forwarder.js';
 import type { Settings } from '../settings/settings.js';
-import type { AppHttp, Composition } from './node-app.js';
+import type { AppHttp, AppSecurity, Composition } from './node-app.js';
 
 interface AttachDeps {
   readonly settings: Settings;
@@ -23,7 +23,8 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   const { settings, security, monitoring, log } = deps;
   const { http } = monitoring;
   const requiresCertificate = security.tls?.require === 'everybody';
-  const access = new HttpAccess(security.access, settings.tlsNodeName, host.clusterId, requiresCertificate);
+  const nodes = new NodeName(settings.tlsNodeName ?? DEFAULT_NODE_NAME, host.clusterId);
+  const access = new HttpAccess(security.access, nodes, requiresCertificate);
   const revocation = revocationCheck(nodeNameOf(security.tls, host.clusterId), host);
   const checkRevocation = (certificate: HttpCaller['certificate']): void => {
     const revoked = revocation(certificate);
@@ -47,7 +48,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   };
   security.onTls((tls) => forwarder.renew(tls));
   security.onAccess((policy) => access.renew(policy));
-  const detach = await app.attach?.(host, appHttp, {
+  const appSecurity: AppSecurity = {
     hasPolicy: () => access.hasPolicy,
     authorize,
     checkRevocation,
@@ -55,6 +56,24 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
     tls: security.tls,
     onTls: (renew) => security.onTls(renew),
     warn: (text) => log.warn(text),
-  });
+  };
+  const detach = await app.attach?.(host, appHttp, { ...appSecurity, port: portSecurity(appSecurity, security) });
   return async () => await detach?.();
+}
+
+/** The authority of a port with its own certificates names clients of the access policy, and never a node. */
+function portSecurity(shared: AppSecurity, security: NodeSecurity): AppSecurity | undefined {
+  if (security.portTls === undefined) return undefined;
+  const access = new HttpAccess(security.access, undefined);
+  security.onAccess((policy) => access.renew(policy));
+  return {
+    ...shared,
+    authorize(role, caller) {
+      // The authority may be that of the nodes after all.
+      shared.checkRevocation?.(caller.certificate);
+      return access.authorize(role, caller);
+    },
+    tls: security.portTls,
+    onTls: (renew) => security.onPortTls(renew),
+  };
 }

@@ -1,5 +1,5 @@
 import type { HttpRequest, HttpResponse, Route } from '@lolraft/node';
-import type { AppParts, SearchArchives } from '@lolraft/node/internal';
+import type { AppParts, PortFiles, SearchArchives } from '@lolraft/node/internal';
 import type { AccessRole, MaybePromise, RaftError, RaftHost } from '@lolraft/raft-core';
 import type { ClientMemory, TlsOptions } from '@lolraft/transport-kit';
 import type { AppBackup } from '../backup/app-backup.js';
@@ -34,6 +34,8 @@ export interface NodeApp<Own extends object = object> {
    * node's groups.
    */
   directory?(own: Own): string | undefined;
+  /** @internal The certificate files of the app's own port. The node reloads them: see `AppSecurity.port`. */
+  portFiles?(own: Own): PortFiles;
   /** How backups hold the state. Without it, `--restore` takes the state as it is. */
   readonly backup?: AppBackup;
   /** @internal Replaces `backup` for one restore, if the first state also depends on the settings or the archive. */
@@ -85,6 +87,8 @@ export interface AppSecurity {
   readonly checkRevocation?: (certificate: HttpCaller['certificate']) => void;
   /** @internal Makes the node report if this token, with which the app calls the cluster, is not valid. */
   readonly checkOwnCalls?: (credential: string | undefined) => void;
+  /** @internal The same for the app's own port, if that has the certificate of `NodeApp.portFiles`. */
+  readonly port?: AppSecurity | undefined;
   /** Undefined if the node uses no TLS. */
   readonly tls: TlsOptions | undefined;
   /** Registers a callback for reloaded certificates. */

@@ -113,7 +113,7 @@ export async function runServe<Own extends object>(
   try {
     settings = readSettings(app, values, environment);
     if (values['checkConfig'] === true) {
-      checkFiles(settings);
+      checkFiles(settings, app.portFiles?.(settings));
       checkLocations(settings, (text) => process.stderr.write(`${app.name}: warning: ${text}\n`));
     }
   } catch (error) {

@@ -55,7 +55,7 @@ export async function serve<Own extends object>(
   signal: AbortSignal,
 ): Promise<Server> {
   checkNotRemoved(initialSettings);
-  const security = readSecrets(initialSettings);
+  const security = readSecrets(initialSettings, app.portFiles?.(initialSettings));
   // The search for a cluster may take long, so wrong addresses are refused first.
   usesGrpc(initialSettings);
   parseListen(initialSettings.listen);

@@ -7,6 +7,7 @@ import type { NodeSecurity } from './node-security.js';
 
 /** Limit on the series of tokens. Those that expire first are reported. */
 const MAX_TOKENS = 100;
+const REPLACE = 'replace it in that file, which the node reloads';
 
 const EXPIRY: ValueDescription = {
   type: 'gauge',
@@ -18,11 +19,15 @@ const EXPIRY: ValueDescription = {
 
 /** The warnings and the gauge for the expiry of a node's certificate, authorities and tokens. */
 export function expiryReport(node: string, security: NodeSecurity): { notes: Check[]; metrics: MetricSource[] } {
-  if (security.tls === undefined && security.access === undefined) return { notes: [], metrics: [] };
+  if ((security.tls ?? security.portTls ?? security.access) === undefined) return { notes: [], metrics: [] };
   let [certificate, authority] = [Infinity, Infinity];
+  let [portCertificate, portAuthority] = [Infinity, Infinity];
   let newest: readonly TokenRecord[] = [];
   security.onTls(({ cert, ca }) => {
     [certificate, authority] = [certificateEnd(cert), certificateEnd(ca)];
+  });
+  security.onPortTls(({ cert, ca }) => {
+    [portCertificate, portAuthority] = [certificateEnd(cert), certificateEnd(ca)];
   });
   security.onAccess((policy) => {
     newest = [...new Map(policy.tokens.toSorted(byExpiry).map((each) => [tokenName(each.id), each])).values()];
@@ -36,6 +41,8 @@ export function expiryReport(node: string, security: NodeSecurity): { notes: Che
     const series = [
       { kind: 'certificate', name: node, expires: certificate },
       { kind: 'authority', name: 'ca', expires: authority },
+      { kind: 'certificate', name: '--cert-file', expires: portCertificate },
+      { kind: 'authority', name: '--trusted-ca-file', expires: portAuthority },
       ...tokens()
         .slice(0, MAX_TOKENS)
         .map(({ id, expires }) => ({ kind: 'token', name: id, expires })),
@@ -49,10 +56,14 @@ export function expiryReport(node: string, security: NodeSecurity): { notes: Che
     // A token that has expired, and was left in the file, must not hide the next one.
     return warning(all.find(({ expires }) => expires > Date.now())) ?? warning(all[0]);
   };
+  const portProblem = (): string | undefined =>
+    expiryWarning('the certificate of certFile', portCertificate, REPLACE) ??
+    expiryWarning('an authority of trustedCaFile', portAuthority, REPLACE);
   return {
     notes: [
       { name: 'certificate', kind: 'expiry', problem: () => expiryWarning('its certificate', certificate, renew) },
       { name: 'authority', kind: 'expiry', problem: () => expiryWarning('an authority', authority, change) },
+      { name: 'port certificate', kind: 'expiry', problem: portProblem },
       { name: 'tokens', kind: 'expiry', problem: tokenProblem },
     ],
     metrics: [{ metrics: [EXPIRY], read }],

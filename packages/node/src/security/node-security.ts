@@ -19,8 +19,16 @@ import { UNUSABLE_FILES } from '@lolraft/raft-client/internal';
 import type { Check } from '../health/check.js';
 import type { Log } from '../log/log.js';
 
+/** The files of a port of the app that does not use the node's certificates. */
+export interface PortFiles {
+  readonly certFile?: string | undefined;
+  readonly keyFile?: string | undefined;
+  /** With it, each client must present a certificate of these authorities. */
+  readonly trustedCaFile?: string | undefined;
+}
+
 /** Fixed values, or the files that have them. */
-interface SecurityOptions extends ReloadOptions {
+interface SecurityOptions extends ReloadOptions, PortFiles {
   readonly tlsCert?: string | undefined;
   readonly tlsKey?: string | undefined;
   readonly tlsCa?: string | undefined;
@@ -34,12 +42,15 @@ interface SecurityOptions extends ReloadOptions {
 /** The current certificates and access policy of a node. Never logged. */
 export class NodeSecurity {
   tls: TlsOptions | undefined;
+  /** Undefined unless a port of the app has its own certificate. */
+  portTls: TlsOptions | undefined;
   access: AccessPolicy | undefined;
   /** Why the last reload has failed. */
   problem: string | undefined;
   readonly #options: SecurityOptions;
   readonly #files: string[] = [];
   readonly #tlsListeners: ((tls: TlsOptions) => void)[] = [];
+  readonly #portListeners: ((tls: TlsOptions) => void)[] = [];
   readonly #accessListeners: ((policy: AccessPolicy) => void)[] = [];
   /** Of the current policy. The checks read it every second. */
   #tokens: TokenTable | undefined;
@@ -52,8 +63,9 @@ export class NodeSecurity {
    * @throws {UnavailableError} if the file is not there.
    */
   constructor(options: SecurityOptions) {
-    const { tlsCert, tlsKey, tlsCa, accessFile } = options;
-    for (const [name, file] of Object.entries({ tlsCert, tlsKey, tlsCa, accessFile })) {
+    const { tlsCert, tlsKey, tlsCa, accessFile, certFile, keyFile, trustedCaFile } = options;
+    const files = { tlsCert, tlsKey, tlsCa, accessFile, certFile, keyFile, trustedCaFile };
+    for (const [name, file] of Object.entries(files)) {
       if (file === undefined) continue;
       // Retryable: the file, or its volume, may appear a moment later.
       if (!existsSync(fileNamed(file)))
@@ -64,6 +76,7 @@ export class NodeSecurity {
     this.tls = options.tls;
     this.access = options.access;
     this.#readTls();
+    this.#readPortTls();
     this.#readAccess();
   }
 
@@ -121,6 +134,12 @@ export class NodeSecurity {
   }
 
   /** Like `onTls`. */
+  onPortTls(listener: (tls: TlsOptions) => void): void {
+    this.#portListeners.push(listener);
+    if (this.portTls !== undefined) listener(this.portTls);
+  }
+
+  /** Like `onTls`. */
   onAccess(listener: (policy: AccessPolicy) => void): void {
     this.#accessListeners.push(listener);
     if (this.access !== undefined) listener(this.access);
@@ -142,7 +161,8 @@ export class NodeSecurity {
     if (files.length === 0) return;
     const reload = async (): Promise<void> => {
       // Reload independently, so that an invalid certificate cannot keep a revoked token valid.
-      const problems = [() => this.#readAccess(), () => this.#readTls(node)].flatMap(problemsOf);
+      const reloads = [() => this.#readAccess(), () => this.#readTls(node), () => this.#readPortTls()];
+      const problems = reloads.flatMap(problemsOf);
       this.problem = problems.length === 0 ? undefined : problems.join('; ');
       if (this.problem !== undefined) throw new InvalidArgumentError(this.problem);
       log.info({ files }, 'certificates and access file read anew');
@@ -161,18 +181,38 @@ export class NodeSecurity {
 
   /** @param node At a reload, the id that the certificate must keep. */
   #readTls(node?: string): void {
-    const { tlsCert, tlsKey, tlsCa, tlsNodeName, tlsRequire = 'peers' } = this.#options;
-    if (tlsCert === undefined || tlsKey === undefined) return;
-    const own = { cert: readPemFile(tlsCert, 'tlsCert'), key: readPemFile(tlsKey, 'tlsKey') };
-    checkTls('tlsCert with tlsKey', own);
-    const trusted = tlsCa === undefined ? undefined : { ca: readPemFile(tlsCa, 'tlsCa') };
-    checkTls('tlsCa', trusted);
-    const tls = { ...own, ...trusted, require: tlsRequire, nodeName: tlsNodeName };
+    const { tlsNodeName, tlsRequire = 'peers' } = this.#options;
+    const certificates = this.#readCertificates('tlsCert', 'tlsKey', 'tlsCa');
+    if (certificates === undefined) return;
+    const tls = { ...certificates, require: tlsRequire, nodeName: tlsNodeName };
     const lost = node === undefined ? undefined : this.tls && lostNodeName(node, this.tls, tls);
     if (lost !== undefined)
       throw new InvalidArgumentError(`tlsCert is not for ${lost}, so the previous one stays in use`);
     for (const listener of this.#tlsListeners) listener(tls);
     this.tls = tls;
+  }
+
+  #readPortTls(): void {
+    const certificates = this.#readCertificates('certFile', 'keyFile', 'trustedCaFile');
+    if (certificates === undefined) return;
+    const tls: TlsOptions = { ...certificates, require: certificates.ca === undefined ? 'nobody' : 'everybody' };
+    for (const listener of this.#portListeners) listener(tls);
+    this.portTls = tls;
+  }
+
+  /** Reads and checks the files of these options. Undefined if there is no certificate. */
+  #readCertificates(
+    certOption: 'tlsCert' | 'certFile',
+    keyOption: 'tlsKey' | 'keyFile',
+    caOption: 'tlsCa' | 'trustedCaFile',
+  ): TlsOptions | undefined {
+    const { [certOption]: cert, [keyOption]: key, [caOption]: ca } = this.#options;
+    if (cert === undefined || key === undefined) return undefined;
+    const own = { cert: readPemFile(cert, certOption), key: readPemFile(key, keyOption) };
+    checkTls(`${certOption} with ${keyOption}`, own);
+    const trusted = ca === undefined ? undefined : { ca: readPemFile(ca, caOption) };
+    checkTls(caOption, trusted);
+    return { ...own, ...trusted };
   }
 
   #readAccess(): void {

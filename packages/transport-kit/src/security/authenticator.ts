@@ -28,9 +28,10 @@ export class Authenticator {
   readonly #tokens: TokenTable;
   readonly #certificates: ReadonlyMap<string, AccessRole>;
   readonly #anonymous: AccessRole | undefined;
-  readonly #nodes: NodeName;
+  readonly #nodes: NodeName | undefined;
 
-  constructor({ tokens, certificates, anonymous }: AccessPolicy, nodes: NodeName) {
+  /** @param nodes Undefined if no certificate is that of a node. */
+  constructor({ tokens, certificates, anonymous }: AccessPolicy, nodes: NodeName | undefined) {
     this.#tokens = new TokenTable(tokens);
     this.#certificates = new Map(certificates.map(({ name, role }) => [name, role]));
     this.#anonymous = anonymous;
@@ -66,7 +67,7 @@ export class Authenticator {
     const until = Date.parse(certificate.valid_to);
     const names = namesOf(certificate);
     for (const name of names) {
-      const node = this.#nodes.nodeOf(name);
+      const node = this.#nodes?.nodeOf(name);
       if (node !== undefined) return { type: 'node', name: `node ${node}`, node, until };
     }
     for (const name of names) {

@@ -248,7 +248,7 @@ export function peerProblem(
   const [names, expected] = [namesOf(certificate), nodes.of(peer.node)];
   if (names.includes(expected)) return undefined;
   const shown = names.length === 0 ? 'nobody' : names.join(', ').slice(0, MAX_SHOWN);
-  return `the certificate is for ${shown}, not for ${expected}`;
+  return `the certificate is for ${shown}, not for ${expected}: issue one for it, or adapt --tls-node-name`;
 }
 
 /** The name by which the previous certificate authenticates `node`, if the next one lacks it. */

@@ -2,7 +2,8 @@ import { REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import { type AppSecurity, connectionLimits } from '@lolraft/cli/serve';
 import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
 import { HttpServer, type HttpTls, listenAddress } from '@lolraft/node';
-import { isLoopback, type TlsOptions } from '@lolraft/transport-kit';
+import { isLoopback, namesOf, nodeNameOf, type TlsOptions } from '@lolraft/transport-kit';
+import { certificatesIn } from '@lolraft/transport-kit/internal';
 import type { GrpcServer } from '../grpc/server.js';
 import type { NodeMemory } from '../node-memory.js';
 import type { Lessor } from '../../service/local-store.js';
@@ -43,6 +44,8 @@ export interface EtcdServerOptions {
   readonly maxValueBytes: number;
   /** The origins of web pages that may use the port, or `*`. Default: none. */
   readonly cors?: readonly string[] | undefined;
+  /** If the port has its own certificate: whether a client's certificate identifies it. Default: no. */
+  readonly clientCertAuth?: boolean | undefined;
 }
 
 interface EtcdServerParts {
@@ -82,19 +85,25 @@ export class EtcdServer implements AsyncDisposable {
     quotaUse,
     defragment,
     memory,
-    security,
+    security: nodeSecurity,
     watches,
     lessor,
     listen,
     members,
     maxValueBytes,
     cors = [],
+    clientCertAuth = false,
   }: EtcdServerOptions): Promise<EtcdServer> {
     const group = host.groups.get(DEFAULT_GROUP);
     if (group === undefined) throw new GroupNotFoundError(DEFAULT_GROUP);
     const ended = new AbortController();
+    const security = nodeSecurity.port ?? nodeSecurity;
     const { tls } = security;
-    let currentTls = tls;
+    let nodeTls = nodeSecurity.tls;
+    nodeSecurity.onTls((renewed) => {
+      nodeTls = renewed;
+    });
+    warnIfNotNodeCertificate(host, nodeSecurity);
     const onFault = (error: unknown): void =>
       security.warn(
         `a call of etcd's API failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`,
@@ -106,7 +115,8 @@ export class EtcdServer implements AsyncDisposable {
       if (event.group === DEFAULT_GROUP) ({ term } = event);
     });
     const isStoreFull = (): boolean => isFull(quotaUse());
-    const callers = new Authenticator({ group, state, security, lessor });
+    const ignoresCertificateNames = nodeSecurity.port !== undefined && !clientCertAuth;
+    const callers = new Authenticator({ group, state, security, ignoresCertificateNames, lessor });
     const service = new EtcdService({
       group,
       state,
@@ -117,7 +127,7 @@ export class EtcdServer implements AsyncDisposable {
       store: (credential) => callers.store(credential),
       watches,
       readiness,
-      nodeIdAt: (address, call) => nodeIdAt(address, host.clusterId, call, currentTls),
+      nodeIdAt: (address, call) => nodeIdAt(address, host.clusterId, call, nodeTls),
       urls: new ClientUrls(() => new URL(http.url), members),
       term: () => term,
       signal: ended.signal,
@@ -147,10 +157,7 @@ export class EtcdServer implements AsyncDisposable {
       errorResponse: httpFailure,
       onError: onFault,
     });
-    security.onTls((renewed) => {
-      currentTls = renewed;
-      http.renewTls(httpTls(renewed));
-    });
+    security.onTls((renewed) => http.renewTls(httpTls(renewed)));
     return new EtcdServer({ http, grpc, webSockets, metrics, ended });
   }
 
@@ -177,6 +184,17 @@ export class EtcdServer implements AsyncDisposable {
 function httpTls({ cert, key, ca, require }: TlsOptions): HttpTls {
   const clientAuth = { requireCertificate: require === 'everybody', requestCertificate: ca !== undefined };
   return { cert, key, ...(ca === undefined ? undefined : { ca, ...clientAuth }) };
+}
+
+/** Only a warning, because a single node works with any certificate. */
+function warnIfNotNodeCertificate({ id, clusterId }: RaftHost, security: AppSecurity): void {
+  const [own] = certificatesIn(security.tls?.cert);
+  const name = nodeNameOf(security.tls, clusterId).of(id);
+  if (own === undefined || namesOf(own.toLegacyObject()).includes(name)) return;
+  security.warn(
+    `tlsCert is not for ${name}, so other nodes refuse it. If it is etcd's, pass it as --cert-file and --key-file, ` +
+      `and run "raftctl cert create-node ${id}" for --tls-cert. Or set --tls-node-name to the pattern of its name`,
+  );
 }
 
 function warnIfExposed(host: string, security: AppSecurity): void {

@@ -42,6 +42,11 @@ const STEPS: readonly (readonly [name: string, ...args: string[]])[] = [
 ];
 
 describe("etcd's users with certificates", () => {
+  describe("at a port with the node's certificate", () => testUsers(false));
+  describe("at a port with its own certificate, by etcd's flags", () => testUsers(true));
+});
+
+function testUsers(hasOwnCertificate: boolean): void {
   const authority = new Authority('ours');
   const folder = makeDataFolder(undefined, 'etcd-certified');
   const file = (name: string, content: string): string => {
@@ -76,7 +81,7 @@ describe("etcd's users with certificates", () => {
     const ours = ['--tls-cert', cert, '--tls-key', key, '--tls-ca', ca, '--tls-require', 'everybody'];
     const theirs = ['--cert-file', cert, '--key-file', key, '--trusted-ca-file', ca, '--client-cert-auth'];
     [kvs, etcd] = await Promise.all([
-      serveKvs(1, ours, { scheme: 'wss', ready }),
+      hasOwnCertificate ? serveKvs(1, theirs, { ready }) : serveKvs(1, ours, { scheme: 'wss', ready }),
       serveEtcd(theirs, { scheme: 'https', ready }),
     ]);
   });
@@ -115,4 +120,4 @@ describe("etcd's users with certificates", () => {
     // At the gateway, etcd does not even respond to a client whose certificate has a name.
     expect(await send(kvs, 'root')).to.deep.equal(refused);
   });
-});
+}

@@ -37,6 +37,8 @@ export interface AuthenticatorDeps {
   /** The state of the group on this node. */
   readonly state: () => Store;
   readonly security: Pick<AppSecurity, 'hasPolicy' | 'authorize' | 'checkRevocation' | 'tls'>;
+  /** Whether a client's certificate only admits it to the port, and does not identify it. Default: false. */
+  readonly ignoresCertificateNames?: boolean;
   readonly lessor: (credential?: string) => Lessor;
 }
 
@@ -105,6 +107,7 @@ export class Authenticator {
    */
   userIn({ certificate }: Pick<HttpCaller, 'certificate'>): CertifiedUser | undefined {
     if (this.#deps.security.tls?.require !== 'everybody' || certificate === undefined) return undefined;
+    if (this.#deps.ignoresCertificateNames === true) return undefined;
     let user = this.#certified.get(certificate);
     if (user === undefined) {
       user = new CertifiedUser(certificate);
@@ -115,8 +118,9 @@ export class Authenticator {
 
   /** @throws {EtcdError | RaftError} @returns the caller's name in the access file, unless users are enabled. */
   authorize(role: AccessRole, caller: HttpCaller, credential: Credential | undefined): string | undefined {
-    const { security } = this.#deps;
-    if (!this.users.areEnabled) return security.authorize(role, caller);
+    const { security, ignoresCertificateNames = false } = this.#deps;
+    if (!this.users.areEnabled)
+      return security.authorize(role, ignoresCertificateNames ? { ...caller, certificate: undefined } : caller);
     security.checkRevocation?.(caller.certificate);
     const user = this.userOf(credential);
     if (role === 'admin' && !this.users.isRoot(user)) throw etcdError('permissionDenied');
