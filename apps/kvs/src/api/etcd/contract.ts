@@ -26,6 +26,8 @@ export interface EtcdCall extends Call {
   readonly credential: Credential | undefined;
   /** The token for requests that are forwarded to another node; undefined if it would mean nothing there. */
   readonly forwardedToken: string | undefined;
+  /** Whether the call has come as JSON, and not by gRPC. */
+  readonly usesGateway: boolean;
   /** Whether the call fails if this node knows no leader. */
   readonly needsLeader: boolean;
   /** @throws {RaftError} unless the caller has this role. */
@@ -76,7 +78,7 @@ export interface EtcdStream extends MethodDescription {
 
 /** A unary method. */
 export interface EtcdMethod extends MethodDescription {
-  /** The role that callers need; undefined if the method is open to all. */
+  /** The role that callers need; undefined if the method is open to all, or checks its callers itself. */
   readonly role: AccessRole | undefined;
   /** @returns the response without its header. */
   readonly handle: Handler<object, object>;

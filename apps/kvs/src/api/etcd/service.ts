@@ -86,7 +86,7 @@ export class EtcdService {
       // The state machine does not check a change of members again, so a follower must know the present users.
       if (method.role === 'admin' && group.status().leader !== undefined) await callers.catchUp();
       const call = this.#callOf(caller);
-      if (method.role !== undefined && !callers.isOpen(method.name)) call.requireRole(method.role);
+      if (method.role !== undefined) call.requireRole(method.role);
       const { revision, body } = await method.handle(request, call);
       return { header: this.#header(revision), ...body };
     });

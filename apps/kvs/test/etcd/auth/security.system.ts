@@ -56,16 +56,35 @@ describe("callers of etcd's API", () => {
     expect((await as(`writer:${writer.token}`, 'defrag')).code).to.not.equal(0);
   });
 
+  async function post(
+    method: string,
+    body: string,
+    headers: Readonly<Record<string, string>>,
+  ): Promise<[number | undefined, string]> {
+    const url = `https://${kvs?.endpoints[0] ?? ''}/v3/${method}`;
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      const outgoing = request(url, { method: 'POST', ca: authority.cert, agent: false, headers }, resolve);
+      outgoing.once('error', reject);
+      outgoing.end(body);
+    });
+    return [response.statusCode, await text(response)];
+  }
+
+  it('get only the client URLs of the members without a token, and only at the gateway', async () => {
+    const [status, body] = await post('cluster/member/list', '{}', {});
+    expect([status, JSON.parse(body)]).to.deep.equal([
+      200,
+      { members: [{ clientURLs: [`https://${kvs?.endpoints[0] ?? ''}`] }] },
+    ]);
+    expect((await post('cluster/member/list', '{}', { authorization: reader.token }))[1]).to.include('peerURLs');
+    expect((await post('cluster/member/list', '{}', { authorization: 'wrong' }))[0]).to.equal(401);
+    expect((await post('maintenance/status', '{}', {}))[0]).to.equal(401);
+    expect((await as('', 'member', 'list')).error).to.include('etcdserver: invalid auth token');
+  });
+
   it('send the token to the gateway in a header', async () => {
-    const send = async (headers: Readonly<Record<string, string>>): Promise<[number | undefined, string]> => {
-      const url = `https://${kvs?.endpoints[0] ?? ''}/v3/kv/range`;
-      const response = await new Promise<IncomingMessage>((resolve, reject) => {
-        const outgoing = request(url, { method: 'POST', ca: authority.cert, agent: false, headers }, resolve);
-        outgoing.once('error', reject);
-        outgoing.end('{"key":"YQ==","keys_only":true}');
-      });
-      return [response.statusCode, await text(response)];
-    };
+    const send = (headers: Readonly<Record<string, string>>) =>
+      post('kv/range', '{"key":"YQ==","keys_only":true}', headers);
     const [status, body] = await send({ authorization: reader.token });
     expect(status).to.equal(200);
     expect(body).to.include('"key":"YQ=="');

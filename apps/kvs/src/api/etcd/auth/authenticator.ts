@@ -75,11 +75,6 @@ export class Authenticator {
     return this.users.areEnabled || this.#deps.security.hasPolicy();
   }
 
-  /** Whether a method needs no login. Unlike etcd 3.7, this holds for the members: Patroni asks before it logs in. */
-  isOpen(method: string): boolean {
-    return method === 'MemberList' && this.users.areEnabled;
-  }
-
   /**
    * Compaction destroys the history of all keys, so of etcd's users only root may ask for it. The state machine lets
    * every user compact, as older builds do. So this node first catches up with the leader.

@@ -26,6 +26,10 @@ export class ServedCall implements EtcdCall {
     return this.#caller.connection;
   }
 
+  get usesGateway(): boolean {
+    return !this.#caller.isCertified;
+  }
+
   get needsLeader(): boolean {
     return this.#caller.needsLeader;
   }

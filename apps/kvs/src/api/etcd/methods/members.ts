@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import type { NodeStatus } from '@lolraft/raft-core';
+import { type NodeStatus, UnauthenticatedError } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
+import type { EtcdCall } from '../contract.js';
 import { unsupported } from '../errors.js';
 import type { proto } from '../wire.js';
 
@@ -18,6 +19,25 @@ export function addressFrom(urls: readonly string[] | null | undefined, { member
   if (url === undefined || others.length > 0) throw unsupported('a member has one address');
   const [known] = membership.members;
   return known === undefined ? url : url.replace(/^https?:/, new URL(known.address).protocol);
+}
+
+/**
+ * What a caller may know of the members. Patroni lists them at the gateway before it logs in, and reads only their
+ * client URLs. So the access file gives just those to such a caller. etcd's users hide none of it, as before etcd 3.7.
+ * @throws {RaftError}
+ */
+export function memberListFor(
+  call: EtcdCall,
+  hasUsers: boolean,
+  members: proto.Member.$Properties[],
+): proto.MemberListResponse.$Properties {
+  try {
+    if (!hasUsers) call.requireRole('read');
+    return { members };
+  } catch (error) {
+    if (!(error instanceof UnauthenticatedError) || !call.usesGateway || call.credential !== undefined) throw error;
+    return { header: null, members: members.map(({ clientURLs }) => ({ clientURLs: clientURLs ?? [] })) };
+  }
 }
 
 /**

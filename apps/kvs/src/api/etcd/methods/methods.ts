@@ -16,7 +16,7 @@ import { LeaseRenewals } from '../leases/lease-renewals.js';
 import * as leases from '../leases/leases.js';
 import { hashKv } from './hash.js';
 import { type ResponseWriter, ServerStream } from '../server-stream.js';
-import { addressFrom, type ClientUrls, numericIdOf } from './members.js';
+import { addressFrom, type ClientUrls, memberListFor, numericIdOf } from './members.js';
 import { describe, method } from './method.js';
 import * as ownership from './ownership.js';
 import type { QueueDeps } from './owner-queue.js';
@@ -280,7 +280,7 @@ function keyMethods(deps: EtcdDeps): EtcdMethod[] {
   ];
 }
 
-function clusterMethods({ group, urls, nodeIdAt }: EtcdDeps): EtcdMethod[] {
+function clusterMethods({ group, urls, nodeIdAt, callers }: EtcdDeps): EtcdMethod[] {
   /** @throws {EtcdError} */
   const change = async (
     { forwardedToken: credential }: EtcdCall,
@@ -338,8 +338,11 @@ function clusterMethods({ group, urls, nodeIdAt }: EtcdDeps): EtcdMethod[] {
       ['Cluster', 'MemberList'],
       '/v3/cluster/member/list',
       ['MemberListRequest', 'MemberListResponse'],
-      'read',
-      () => Promise.resolve({ revision: 0, body: { members: urls.list(group.status()) } }),
+      undefined,
+      async (_, call) => ({
+        revision: 0,
+        body: memberListFor(call, callers.users.areEnabled, urls.list(group.status())),
+      }),
     ),
   ];
 }
