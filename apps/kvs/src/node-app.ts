@@ -21,9 +21,11 @@ import {
   GroupNotFoundError,
   InvalidArgumentError,
   invariant,
+  type RaftHost,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
 import { mayLackUnit, warnOnce } from '@lolraft/raft-core/internal';
+import { leaseRelayService } from './api/etcd/leases/relay-service.js';
 import { PORT_SETTINGS, type PortSettings, portSettingsOf } from './api/etcd/port-settings.js';
 import type { KvsApp } from './machine/app.js';
 import { EarlyWarnings } from './early-warnings.js';
@@ -75,6 +77,12 @@ const MAX_ZONE = 63;
 
 /** @limit Shards that a new store can begin with. Each has its own group, and the shard map has one more. */
 const MAX_SHARDS = 4_095;
+
+/** Calls the lessor as this node, which forwards the call to the leader with the caller's token. */
+function lessorOf(host: RaftHost): (credential?: string) => Lessor {
+  return (credential) => (method, request, signal) =>
+    host.invoke(LESSOR_SERVICE, method, request, { ...OWN_CALL, credential, signal, remaining: OWN_CALL_MS });
+}
 
 /** Loads the reader of etcd's files only if there is one to read. */
 async function importEtcd(file: string, hasShards?: boolean): Promise<ImportedBackup | undefined> {
@@ -346,14 +354,12 @@ export const KVS: NodeApp<KvsSettings> = {
           readiness = new Readiness(host.group(DEFAULT_GROUP), () => main.store.users.users.size > 0);
           readiness.follow(host.events, warnings.warn);
         }
-        return [service.mounted, watches.mount(host), maintenance.mount(host)];
+        const relay = etcdListen === undefined ? [] : [leaseRelayService(lessorOf(host))];
+        return [service.mounted, watches.mount(host), maintenance.mount(host), ...relay];
       },
       async attach(host, http, security) {
         warnings.logTo((text) => security.warn(text));
-        const lessor =
-          (credential?: string): Lessor =>
-          (method, request, signal) =>
-            host.invoke(LESSOR_SERVICE, method, request, { ...OWN_CALL, credential, signal, remaining: OWN_CALL_MS });
+        const lessor = lessorOf(host);
         if (http !== undefined && httpApi === true) {
           const [{ kvsRoutes }, { groupStores }] = await Promise.all([
             import('./api/http/routes.js'),

@@ -21,6 +21,7 @@ export { type BackupSpool, checkAdmits } from './node/bootstrap/sent-backup.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
 export * from './internal/compare-clocks.js';
 export type { BackupStatus, FailedCheck, HostCondition, LastMigration } from './model/service.js';
+export { Forwarder } from './node/calls/forwarder.js';
 export { failedChecks } from './node/calls/host-problems.js';
 export { eraOf, ERAS_SINCE, positionAt } from './model/era.js';
 export { MAX_CLOCK_SKEW } from './model/removals.js';

@@ -15,6 +15,7 @@ import { checkOrigin } from './gateway/cors.js';
 import { gatewayRoutes, httpFailure } from './gateway/gateway.js';
 import { etcdGrpc } from './grpc.js';
 import { healthRoutes } from './health.js';
+import { LeaseRelay } from './leases/lease-relay.js';
 import { ClientUrls } from './methods/members.js';
 import { nodeIdAt } from './methods/joining-node.js';
 import { EtcdMetrics } from './metrics.js';
@@ -53,6 +54,7 @@ interface EtcdServerParts {
   readonly grpc: GrpcServer;
   readonly webSockets: EtcdWebSockets;
   readonly metrics: EtcdMetrics;
+  readonly relay: LeaseRelay;
   readonly ended: AbortController;
 }
 
@@ -68,13 +70,15 @@ export class EtcdServer implements AsyncDisposable {
   readonly #grpc: GrpcServer;
   readonly #webSockets: EtcdWebSockets;
   readonly #metrics: EtcdMetrics;
+  readonly #relay: LeaseRelay;
   readonly #ended: AbortController;
 
-  private constructor({ http, grpc, webSockets, metrics, ended }: EtcdServerParts) {
+  private constructor({ http, grpc, webSockets, metrics, relay, ended }: EtcdServerParts) {
     this.#http = http;
     this.#grpc = grpc;
     this.#webSockets = webSockets;
     this.#metrics = metrics;
+    this.#relay = relay;
     this.#ended = ended;
   }
 
@@ -117,6 +121,7 @@ export class EtcdServer implements AsyncDisposable {
     const isStoreFull = (): boolean => isFull(quotaUse());
     const ignoresCertificateNames = nodeSecurity.port !== undefined && !clientCertAuth;
     const callers = new Authenticator({ group, state, security, ignoresCertificateNames, lessor });
+    const relay = new LeaseRelay(group, nodeSecurity);
     const service = new EtcdService({
       group,
       state,
@@ -125,6 +130,7 @@ export class EtcdServer implements AsyncDisposable {
       isFull: isStoreFull,
       callers,
       store: (credential) => callers.store(credential),
+      relayedStore: (credential) => callers.store(credential, (token) => relay.lessor(token)),
       watches,
       readiness,
       nodeIdAt: (address, call) => nodeIdAt(address, host.clusterId, call, nodeTls),
@@ -158,7 +164,7 @@ export class EtcdServer implements AsyncDisposable {
       onError: onFault,
     });
     security.onTls((renewed) => http.renewTls(httpTls(renewed)));
-    return new EtcdServer({ http, grpc, webSockets, metrics, ended });
+    return new EtcdServer({ http, grpc, webSockets, metrics, relay, ended });
   }
 
   /** The URL of the server on this machine. */
@@ -174,6 +180,7 @@ export class EtcdServer implements AsyncDisposable {
     this.#ended.abort();
     this.#grpc.destroy();
     this.#metrics[Symbol.dispose]();
+    await this.#relay.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -37,13 +37,20 @@ function open(failure?: Error) {
       fail: (error) => seen.ends.push(error),
     },
     {
-      ids: { colliding: () => Promise.resolve(new Set()) },
-      store: {
-        renewLeases: async (ids) => {
-          seen.calls.push(ids.length);
-          await nextTurn();
-          if (failure !== undefined) throw failure;
-          return ids.map((id) => id * 1_000);
+      relayed: {
+        colliding: () => Promise.resolve(new Set()),
+        store: { renewLeases: () => new Promise(() => undefined) },
+      },
+      authorize: () => undefined,
+      direct: {
+        colliding: () => Promise.resolve(new Set()),
+        store: {
+          renewLeases: async (ids) => {
+            seen.calls.push(ids.length);
+            await nextTurn();
+            if (failure !== undefined) throw failure;
+            return ids.map((id) => id * 1_000);
+          },
         },
       },
       header: () => ({}),

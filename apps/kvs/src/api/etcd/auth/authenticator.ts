@@ -180,12 +180,12 @@ export class Authenticator {
     return isAuthError(asEtcdError(error)) && this.#mayHaveUsers;
   }
 
-  /** The store, for this caller. */
-  store(credential?: Credential): LocalStore {
-    const { lessor } = this.#deps;
+  /** The store, for this caller. @param lessor Default: that of this node. */
+  store(credential?: Credential, lessor = this.#deps.lessor): LocalStore {
     const group = withBackpressure(this.#group);
     // A caller without credentials can still make the requests that need no login.
-    if (credential === undefined) return this.#anonymous;
+    if (credential === undefined)
+      return lessor === this.#deps.lessor ? this.#anonymous : new LocalStore(DEFAULT_GROUP, group, lessor());
     const token = tokenOf(credential);
     if (!this.users.areEnabled) return new LocalStore(DEFAULT_GROUP, group, lessor(token), undefined, token);
     const asUser: KvsGroup = {
@@ -194,7 +194,7 @@ export class Authenticator {
       read: (payload, options) =>
         this.#sendAsUser(credential, (voucher) => group.read(encodeEnvelope({ voucher }, payload), options)),
     };
-    return new LocalStore(DEFAULT_GROUP, asUser, this.#lessorFor(credential));
+    return new LocalStore(DEFAULT_GROUP, asUser, this.#lessorFor(credential, lessor()));
   }
 
   /** Whether a caller may still read a range; for watches. @throws {EtcdError} */
@@ -230,7 +230,7 @@ export class Authenticator {
   }
 
   /** Only a user who may write the keys of a lease may renew it. */
-  #lessorFor(credential: Credential | undefined): Lessor {
+  #lessorFor(credential: Credential | undefined, lessor: Lessor): Lessor {
     return async (method, request, signal) => {
       const user = this.userOf(credential);
       const store = this.#deps.state().clone();
@@ -239,7 +239,7 @@ export class Authenticator {
         for (const lease of decodeNamedLeases(request).leases)
           if (!(await slicer.complete(mayTouchKeysOf(store, user, lease, 'write', new WorkBudget()))))
             throw etcdError('permissionDenied');
-      return this.#deps.lessor()(method, request, signal);
+      return lessor(method, request, signal);
     };
   }
 }

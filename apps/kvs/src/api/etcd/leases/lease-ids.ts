@@ -37,7 +37,12 @@ export class LeaseIds {
   async colliding(ids: readonly Int64[]): Promise<ReadonlySet<Int64>> {
     const unknown = ids.filter((id) => mayCollide(id) && !this.#isLive(id));
     if (unknown.length > 0) await this.#catchUp();
-    return new Set(unknown.filter((id) => (this.#ownerOf(nativeId(id)) ?? BigInt(id)) !== BigInt(id)));
+    return this.collidingLocally(unknown);
+  }
+
+  /** Like `colliding`, by the leases that this node has applied. */
+  collidingLocally(ids: readonly Int64[]): ReadonlySet<Int64> {
+    return new Set(ids.filter((id) => mayCollide(id) && (this.#ownerOf(nativeId(id)) ?? BigInt(id)) !== BigInt(id)));
   }
 
   /** @throws {EtcdError} if an id collides. */

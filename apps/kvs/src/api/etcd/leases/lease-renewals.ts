@@ -5,6 +5,7 @@ import type { LocalStore } from '../../../service/local-store.js';
 import type { EtcdStreamHandler, EtcdSink } from '../contract.js';
 import { etcdError } from '../errors.js';
 import { type LeaseIds, mayCollide, nativeId } from './lease-ids.js';
+import { withRelay } from './lease-relay.js';
 import type { Int64, proto } from '../wire.js';
 
 /**
@@ -13,18 +14,27 @@ import type { Int64, proto } from '../wire.js';
  */
 export const MAX_QUEUED_RENEWALS = 2 ** 18;
 const SECOND = 1_000;
+const NO_TTLS: ReadonlyMap<Int64, number> = new Map();
+
+/** A way to the leader. */
+interface RenewalRoute extends Pick<LeaseIds, 'colliding'> {
+  readonly store: Pick<LocalStore, 'renewLeases'>;
+}
 
 export interface LeaseRenewalsDeps {
-  readonly store: Pick<LocalStore, 'renewLeases'>;
-  readonly ids: Pick<LeaseIds, 'colliding'>;
+  readonly direct: RenewalRoute;
+  /** Through the other voters: see `withRelay`. */
+  readonly relayed: RenewalRoute;
+  /** Throws unless the caller may still renew: its token may have been revoked since the last batch. */
+  readonly authorize: () => void;
   readonly header: () => proto.ResponseHeader.$Properties;
   /** Repeats an attempt for a while if it fails because there is no leader. */
   readonly retryWithoutLeader: <T>(attempt: () => Promise<T>) => Promise<T>;
 }
 
 /**
- * A keep-alive stream: one response for each request, in order. It renews the queued leases in batches, with one call
- * of the lessor in flight, so that a burst neither overloads the lessor nor blocks the event loop.
+ * A keep-alive stream: one response for each request, in order. It renews the queued leases in batches, with one batch
+ * in flight, so that a burst neither overloads the lessor nor blocks the event loop.
  */
 export class LeaseRenewals implements EtcdStreamHandler {
   readonly #sink: EtcdSink;
@@ -78,7 +88,12 @@ export class LeaseRenewals implements EtcdStreamHandler {
       // The other requests of this turn join the batch, and other clients are served between two batches.
       await nextTurn();
       const ids = this.#queue.splice(0, MAX_KEPT_LEASES);
-      await this.#respond(ids, await this.#deps.retryWithoutLeader(() => this.#renew(ids)));
+      const { direct, relayed, retryWithoutLeader } = this.#deps;
+      const ttls = await withRelay(
+        (isDone) => retryWithoutLeader(async () => (isDone() ? NO_TTLS : this.#renew(ids, direct))),
+        () => this.#renew(ids, relayed),
+      );
+      await this.#respond(ids, ttls);
     }
     this.#isRunning = false;
     if (!this.#hasAllRequests || this.#hasEnded) return;
@@ -87,13 +102,14 @@ export class LeaseRenewals implements EtcdStreamHandler {
   }
 
   /** @returns the milliseconds that each lease lives from now on, by its id. */
-  async #renew(ids: readonly Int64[]): Promise<ReadonlyMap<Int64, number>> {
+  async #renew(ids: readonly Int64[], route: RenewalRoute): Promise<ReadonlyMap<Int64, number>> {
+    this.#deps.authorize();
     try {
       // An id that collides with that of another lease names no lease.
-      const colliding = ids.some(mayCollide) ? await this.#deps.ids.colliding(ids) : undefined;
+      const colliding = ids.some(mayCollide) ? await route.colliding(ids) : undefined;
       const leases = [...new Set(ids)].filter((id) => id !== 0 && colliding?.has(id) !== true);
-      if (leases.length === 0 || this.#hasEnded) return new Map();
-      const ttls = await this.#deps.store.renewLeases(leases.map(nativeId));
+      if (leases.length === 0 || this.#hasEnded) return NO_TTLS;
+      const ttls = await route.store.renewLeases(leases.map(nativeId));
       return new Map(leases.map((id, at) => [id, ttls[at] ?? 0]));
     } catch (error) {
       // A second renewal does no harm, so a call that was lost with the leader counts as not made.

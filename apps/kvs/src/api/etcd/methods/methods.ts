@@ -47,6 +47,8 @@ export interface EtcdDeps {
   readonly isFull: () => boolean;
   /** The store, for a caller. */
   readonly store: (credential?: Credential) => LocalStore;
+  /** The same, but it renews leases through the other voters. */
+  readonly relayedStore: (credential?: Credential) => LocalStore;
   readonly views: Views;
   readonly urls: ClientUrls;
   /** The id of the node that waits at an address to join. @throws {EtcdError | RaftError} */
@@ -79,6 +81,7 @@ export function streamsOf({
   callers,
   watch,
   store,
+  relayedStore,
   views,
   changed,
   retryWithoutLeader,
@@ -105,17 +108,15 @@ export function streamsOf({
       ...describe('Lease', 'LeaseKeepAlive', '/v3/lease/keepalive', ...renewals),
       open: (call, sink) => {
         call.requireRole('write');
+        const ids = idsOf({ state, store }, call);
         return new LeaseRenewals(sink, {
-          store: store(call.credential),
-          ids: idsOf({ state, store }, call),
+          direct: { store: store(call.credential), colliding: (named) => ids.colliding(named) },
+          // A node that does not reach the leader cannot catch up.
+          relayed: { store: relayedStore(call.credential), colliding: async (named) => ids.collidingLocally(named) },
           header: () => header(state().revision),
+          authorize: () => call.requireRole('write'),
           // etcd's Go client always requires a leader here, and etcd still keeps its stream through an election.
-          retryWithoutLeader: (attempt) =>
-            retryWithoutLeader({ needsLeader: false }, () => {
-              // The token may have been revoked since the last batch.
-              call.requireRole('write');
-              return attempt();
-            }),
+          retryWithoutLeader: (attempt) => retryWithoutLeader({ needsLeader: false }, attempt),
         });
       },
     },
