@@ -4,13 +4,14 @@ import { Etcd3 } from 'etcd3';
 import { after, afterEach, before, describe, it } from 'mocha';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
+import { ctlFlags, type Deployment, leaderIn, serveProduction, urlOf } from './support/production.js';
 import {
   etcdctl,
   expectNothingLost,
-  leaderOf,
   type Served,
   serveKvs,
   skipWithout,
@@ -20,16 +21,22 @@ import {
 
 const PROGRAMS = fileURLToPath(new URL('../../../test/etcd/programs', import.meta.url));
 
-/** Runs a client program on three nodes of kvs, and kills their leader midway. Resolves with its final report. */
+/**
+ * Runs a client program on three nodes of kvs, and kills their leader midway. Resolves with its final report. The
+ * program finds the login, if there is one, in its environment.
+ */
 async function runThroughKill<T = ClientReport>(
-  kvs: Served,
+  deployment: Deployment,
   command: string,
   args: (endpoints: readonly string[]) => readonly string[],
 ): Promise<T> {
-  const leader = await leaderOf(kvs);
+  const { kvs, login } = deployment;
+  const leader = await leaderIn(deployment);
   // Some clients use only one address, which must not be that of the killed node.
   const endpoints = kvs.endpoints.filter((_, i) => i !== leader);
-  const child = spawn(command, args(endpoints), { stdio: ['ignore', 'pipe', 'pipe'] });
+  const variables = login && { CLIENT_CA: login.caFile, CLIENT_USER: login.user, CLIENT_PASSWORD: login.password };
+  const env = { ...process.env, ...variables };
+  const child = spawn(command, args(endpoints), { env, stdio: ['ignore', 'pipe', 'pipe'] });
   const ended = once(child, 'close');
   let errors = '';
   child.stderr.on('data', (text: Buffer) => (errors += text.toString()));
@@ -48,12 +55,20 @@ async function runThroughKill<T = ClientReport>(
 
 describe('clients of etcd keep what they hold when the leader is killed', function () {
   this.timeout(600_000);
+  describe('in a new store', () => testClients(async () => ({ kvs: await serveKvs(3) }), 'etcdctl'));
+  describe('in an imported store with TLS and an access file', () => testClients(serveProduction, 'etcdctl', 'etcd'));
+});
+
+/** @param programs What `serve` needs. */
+function testClients(serve: () => Promise<Deployment>, ...programs: readonly string[]): void {
+  let deployment: Deployment;
   let kvs: Served;
   let client: Etcd3 | undefined;
 
   before(async function () {
-    skipWithout(this, 'etcdctl');
-    kvs = await serveKvs(3);
+    skipWithout(this, ...programs);
+    deployment = await serve();
+    ({ kvs } = deployment);
   });
   after(async () => {
     await kvs?.[Symbol.asyncDispose]();
@@ -63,12 +78,20 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
     client?.close();
     client = undefined;
     for (const { id, process } of kvs.nodes) if (process?.isRunning === false) await kvs.start(id);
+    const clear = [...ctlFlags(deployment), 'del', '', '--prefix'];
     for (const endpoint of kvs.endpoints)
-      await until(async () => (await etcdctl([endpoint], ['del', '', '--prefix'])).code === 0, `${endpoint} serves`);
+      await until(async () => (await etcdctl([urlOf(deployment, endpoint)], clear)).code === 0, `${endpoint} serves`);
   });
 
   it("Node's etcd3: a lock, a lease, an election and a watch", async () => {
-    const etcd = new Etcd3({ hosts: kvs.endpoints.map((endpoint) => `http://${endpoint}`) });
+    const { login } = deployment;
+    const etcd = new Etcd3({
+      hosts: kvs.endpoints.map((endpoint) => urlOf(deployment, endpoint)),
+      ...(login && {
+        credentials: { rootCertificate: readFileSync(login.caFile) },
+        auth: { username: login.user, password: login.password },
+      }),
+    });
     client = etcd;
     const seen: number[] = [];
     const watcher = await etcd.watch().prefix('count/').create();
@@ -85,7 +108,7 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
     let killed: Promise<void> | undefined;
     for (let n = 0; n < WRITES; n++) {
       if (n === WRITES / 4) {
-        killed = kvs.kill(`n${await leaderOf(kvs)}`);
+        killed = kvs.kill(`n${await leaderIn(deployment)}`);
       }
       try {
         await etcd.put(`count/${n}`).value(n);
@@ -119,14 +142,27 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
   it('Patroni: which of two databases leads', async function () {
     skipWithoutPython(this, 'patroni.dcs.etcd3', 'patroni');
     const script = path.join(PROGRAMS, 'patroni_members.py');
-    const report = await runThroughKill<object>(kvs, '/usr/bin/python3', (endpoints) => [script, endpoints.join()]);
+    const report = await runThroughKill<object>(deployment, '/usr/bin/python3', (endpoints) => [
+      script,
+      endpoints.join(),
+    ]);
     expect(report).to.deep.equal({ database: '7' });
   });
 
   it("Python's etcd3: a lock, a lease and a watch", async function () {
     skipWithoutPython(this, 'etcd3', 'python3-etcd3');
     const script = path.join(PROGRAMS, 'scenario.py');
-    expectNothingLost(await runThroughKill(kvs, '/usr/bin/python3', ([endpoint = '']) => [script, endpoint]));
+    expectNothingLost(await runThroughKill(deployment, '/usr/bin/python3', ([endpoint = '']) => [script, endpoint]));
+  });
+
+  it('Lua with cjson, which writes 14 digits: compare-and-set, and a watch from the next revision', async function () {
+    if (spawnSync('lua5.1', ['-l', 'cjson', '-l', 'ssl.https', '-e', '']).status !== 0) {
+      console.log('      skipped: lua5.1, lua-cjson and lua-sec must be installed');
+      this.skip();
+    }
+    const script = path.join(PROGRAMS, 'scenario.lua');
+    const args = ([endpoint = '']: readonly string[]): string[] => [script, urlOf(deployment, endpoint)];
+    expectNothingLost(await runThroughKill(deployment, 'lua5.1', args));
   });
 
   // Go needs minutes to compile it.
@@ -138,9 +174,9 @@ describe('clients of etcd keep what they hold when the leader is killed', functi
     const folder = makeDataFolder(undefined, 'go-client');
     try {
       const program = compileGo(path.join(PROGRAMS, 'scenario.go'), folder.path);
-      expectNothingLost(await runThroughKill(kvs, program, (endpoints) => [endpoints.join()]));
+      expectNothingLost(await runThroughKill(deployment, program, (endpoints) => [endpoints.join()]));
     } finally {
       folder.remove();
     }
   });
-});
+}

@@ -5,6 +5,7 @@ Prints "ready" once it is under way, and at the end what is known then, as JSON.
 import inspect
 import json
 import os
+import signal
 import sys
 import time
 
@@ -17,7 +18,11 @@ PATIENCE = 60
 
 def member(name):
     terms = {"scope": "database", "name": name, "ttl": TTL, "loop_wait": 1, "retry_timeout": 20}
-    return get_dcs({**terms, "etcd3": {"hosts": sys.argv[1].split(",")}})
+    etcd = {"hosts": sys.argv[1].split(",")}
+    if "CLIENT_CA" in os.environ:
+        etcd.update(protocol="https", cacert=os.environ["CLIENT_CA"])
+        etcd.update(username=os.environ["CLIENT_USER"], password=os.environ["CLIENT_PASSWORD"])
+    return get_dcs({**terms, "etcd3": etcd})
 
 
 def renew(one, position):
@@ -38,7 +43,10 @@ def until(condition, what):
         time.sleep(0.1)
 
 
+# Patroni would wait forever for a store that refuses it.
+signal.alarm(PATIENCE)
 first, second = member("first"), member("second")
+signal.alarm(0)
 assert first.initialize(create_new=True, sysid="7")
 assert not second.initialize(create_new=True, sysid="8"), "there is a database already"
 for one in (first, second):

@@ -5,6 +5,8 @@ package main
 
 import (
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"encoding/json"
 	"fmt"
 	"log"
@@ -26,7 +28,15 @@ func must(err error) {
 }
 
 func main() {
-	client, err := clientv3.New(clientv3.Config{Endpoints: strings.Split(os.Args[1], ","), DialTimeout: 30 * time.Second})
+	config := clientv3.Config{Endpoints: strings.Split(os.Args[1], ","), DialTimeout: 30 * time.Second}
+	if file := os.Getenv("CLIENT_CA"); file != "" {
+		pem, err := os.ReadFile(file)
+		must(err)
+		config.TLS = &tls.Config{RootCAs: x509.NewCertPool()}
+		config.TLS.RootCAs.AppendCertsFromPEM(pem)
+		config.Username, config.Password = os.Getenv("CLIENT_USER"), os.Getenv("CLIENT_PASSWORD")
+	}
+	client, err := clientv3.New(config)
 	must(err)
 	defer client.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), 2*time.Minute)

@@ -3,6 +3,7 @@
 Prints "ready" once it is under way, and at the end what it wrote and saw, as JSON.
 """
 import json
+import os
 import sys
 import threading
 
@@ -11,7 +12,8 @@ import etcd3
 host, port = sys.argv[1].rsplit(":", 1)
 WRITES = 80
 
-client = etcd3.client(host=host, port=int(port), timeout=30)
+ca, user, password = (os.environ.get(name) for name in ("CLIENT_CA", "CLIENT_USER", "CLIENT_PASSWORD"))
+client = etcd3.client(host=host, port=int(port), timeout=30, ca_cert=ca, user=user, password=password)
 seen = []
 complete = threading.Event()
 
