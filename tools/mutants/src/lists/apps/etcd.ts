@@ -6,6 +6,7 @@ const kit = mutantsOf('apps/kvs/src/api');
 const COMPLETE = "etcd's API: a result is complete and right, or an error";
 const READY = 'kvs: a node does not serve the states that it passes while it catches up';
 const BOUNDED = "etcd's API: no client can exhaust a node's memory";
+const CLOSED = "etcd's API: a caller gets only what its credentials allow";
 const HEALTHY = "etcd's API: only a stalled client is evicted";
 
 /** Faults of etcd's API in the key-value server. */
@@ -245,5 +246,26 @@ export const ETCD: readonly Mutant[] = [
     'http2/http-call',
     '!output.writableFinished',
     'output.writableFinished',
+  ),
+  kit(
+    'a-renewal-is-never-relayed',
+    "etcd's API: a broken link between the leader and a follower costs no lease",
+    'etcd/leases/lease-relay',
+    'if (done.signal.aborted) return attempt;',
+    'if (!done.signal.aborted || RELAY_DELAY_MS > 0) return attempt;',
+  ),
+  kit(
+    'anybody-gets-the-peer-addresses',
+    CLOSED,
+    'etcd/methods/members',
+    'members.map(({ clientURLs }) => ({ clientURLs: clientURLs ?? [] }))',
+    'members',
+  ),
+  kit(
+    'a-certificate-names-its-client-without-the-flag',
+    CLOSED,
+    'etcd/server',
+    'nodeSecurity.port !== undefined && !clientCertAuth',
+    'nodeSecurity.port === undefined && clientCertAuth',
   ),
 ];
