@@ -6,6 +6,13 @@ import path from 'node:path';
 const COUNTERPARTS: readonly (readonly [flags: readonly string[], advice: string])[] = [
   [['--advertise-client-urls'], 'use --etcd-members, which lists all members'],
   [['--listen-peer-urls'], 'use --listen, with one host and port'],
+  [
+    ['--peer-cert-file', '--peer-key-file'],
+    "use --tls-cert and --tls-key, and --tls-node-name for the pattern of the nodes' names",
+  ],
+  [['--peer-trusted-ca-file', '--peer-client-cert-auth'], 'use --tls-ca: nodes with TLS always check each other'],
+  [['--peer-cert-allowed-cn', '--peer-cert-allowed-hostname'], 'use --tls-node-name: each node needs its own name'],
+  [['--auto-tls', '--peer-auto-tls'], 'make certificates with "raftctl cert"'],
   [['--listen-metrics-urls'], 'use --http-listen'],
   [['--listen-client-http-urls'], 'use --etcd-listen, which serves both gRPC and JSON'],
   [['--election-timeout'], 'use --election-timeout-min and --election-timeout-max'],
