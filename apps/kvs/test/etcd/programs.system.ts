@@ -140,7 +140,7 @@ function testClients(serve: () => Promise<Deployment>, ...programs: readonly str
   };
 
   it('Patroni: which of two databases leads', async function () {
-    skipWithoutPython(this, 'patroni.dcs.etcd3', 'patroni');
+    skipWithoutPython(this, 'patroni.dcs.etcd3, idna', 'patroni or python3-idna');
     const script = path.join(PROGRAMS, 'patroni_members.py');
     const report = await runThroughKill<object>(deployment, '/usr/bin/python3', (endpoints) => [
       script,
