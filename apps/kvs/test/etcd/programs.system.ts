@@ -83,6 +83,23 @@ function testClients(serve: () => Promise<Deployment>, ...programs: readonly str
       await until(async () => (await etcdctl([urlOf(deployment, endpoint)], clear)).code === 0, `${endpoint} serves`);
   });
 
+  const skipWithoutPython = (context: Mocha.Context, module: string, installed: string): void => {
+    if (spawnSync('/usr/bin/python3', ['-c', `import ${module}`]).status === 0) return;
+    console.log(`      skipped: ${installed} is not installed`);
+    context.skip();
+  };
+
+  // It comes first, because its watch begins at the current revision, and no write has followed the import yet.
+  it('Patroni: which of two databases leads', async function () {
+    skipWithoutPython(this, 'patroni.dcs.etcd3, idna', 'patroni or python3-idna');
+    const script = path.join(PROGRAMS, 'patroni_members.py');
+    const report = await runThroughKill<object>(deployment, '/usr/bin/python3', (endpoints) => [
+      script,
+      endpoints.join(),
+    ]);
+    expect(report).to.deep.equal({ database: '7' });
+  });
+
   it("Node's etcd3: a lock, a lease, an election and a watch", async () => {
     const { login } = deployment;
     const etcd = new Etcd3({
@@ -131,22 +148,6 @@ function testClients(serve: () => Promise<Deployment>, ...programs: readonly str
     await lease.revoke();
     expect(await etcd.get('leased').string()).to.equal(null);
     expect(isLost).to.equal(false);
-  });
-
-  const skipWithoutPython = (context: Mocha.Context, module: string, installed: string): void => {
-    if (spawnSync('/usr/bin/python3', ['-c', `import ${module}`]).status === 0) return;
-    console.log(`      skipped: ${installed} is not installed`);
-    context.skip();
-  };
-
-  it('Patroni: which of two databases leads', async function () {
-    skipWithoutPython(this, 'patroni.dcs.etcd3, idna', 'patroni or python3-idna');
-    const script = path.join(PROGRAMS, 'patroni_members.py');
-    const report = await runThroughKill<object>(deployment, '/usr/bin/python3', (endpoints) => [
-      script,
-      endpoints.join(),
-    ]);
-    expect(report).to.deep.equal({ database: '7' });
   });
 
   it("Python's etcd3: a lock, a lease and a watch", async function () {

@@ -274,6 +274,15 @@ describe('the watches of a store', function () {
     }
   });
 
+  it('may begin at the revision that follows an import, as that of Patroni does', () => {
+    const store = Store.empty();
+    const hub = new WatchHub(() => store);
+    execute(store, put('a', '1'));
+    complete(store.advanceTo(1_000, new WorkBudget()));
+    const bounds = boundsOf({ key: bytes('a'), rangeEnd: bytes('') });
+    expect([999, 1_000].map((from) => hub.boundary({ bounds, from })?.changes)).to.deep.equal([undefined, []]);
+  });
+
   it('report the oldest revision if the history is compacted, and still serve future revisions', async () => {
     const store = Store.empty();
     const hub = new WatchHub(() => store);

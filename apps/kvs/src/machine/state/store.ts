@@ -65,6 +65,7 @@ export class Store {
   #bytes: number;
   #revision: number;
   #compactRevision: number;
+  #advancedTo: number | undefined;
   #retention: Retention;
   readonly #guards: Tree<string, number>;
   readonly #leases: Leases;
@@ -214,6 +215,11 @@ export class Store {
   /** The store's revision, or the next one if uncommitted changes are already visible. */
   get visibleRevision(): number {
     return this.#revision + (this.#uncommitted > 0 ? 1 : 0);
+  }
+
+  /** The revision of the last `advanceTo`, which has no changes. It is not stored, so a restart may lose it. */
+  get advancedTo(): number | undefined {
+    return this.#advancedTo;
   }
 
   /** The changes up to this revision are discarded, and earlier revisions cannot be read. */
@@ -397,6 +403,7 @@ export class Store {
     yield* this.tidy(budget);
     this.#leases.dropCheckpoints();
     this.#revision = revision;
+    this.#advancedTo = revision;
     yield* this.compact(revision, budget);
   }
 

@@ -22,6 +22,12 @@ export class CompactionBoundary {
     this.#changes = changes;
   }
 
+  /** That of the store's compacted revision, if it is known: `kept`, or an empty one after an import or a restore. */
+  static current({ advancedTo, compactRevision }: Store, kept?: CompactionBoundary): CompactionBoundary | undefined {
+    if (advancedTo === compactRevision) return new CompactionBoundary(compactRevision, ChangeLog.empty());
+    return kept?.revision === compactRevision ? kept : undefined;
+  }
+
   /** Copies the changes from a store that still has them. @returns undefined if there are none, or too many. */
   static of({ history }: Store, revision: number): CompactionBoundary | undefined {
     const changes = ChangeLog.empty();

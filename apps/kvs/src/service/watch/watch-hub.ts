@@ -126,7 +126,7 @@ export class WatchHub {
   }
 
   get #knownBoundary(): CompactionBoundary | undefined {
-    return this.#boundary?.revision === this.#store().compactRevision ? this.#boundary : undefined;
+    return CompactionBoundary.current(this.#store(), this.#boundary);
   }
 
   /** Begins a watch. Its sink is not called in this turn of the event loop. */
