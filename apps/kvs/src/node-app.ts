@@ -152,8 +152,9 @@ function etcdListenOf(input: RawSettings): string | undefined {
   const scheme = input[certificate] === undefined ? 'http:' : 'https:';
   if (protocol !== scheme)
     throw new InvalidArgumentError(
-      `etcdListen begins with ${protocol}, but ${scheme === 'http:' ? 'without' : 'with'} ${certificate} it is ${scheme}` +
-        (scheme === 'http:' ? ' (certFile and keyFile give a certificate to this port alone)' : ''),
+      scheme === 'http:'
+        ? 'etcdListen begins with https:, but without tlsCert it is http:, unless certFile gives it a certificate'
+        : `etcdListen begins with http:, but with ${certificate} it is https:`,
     );
   return host;
 }
