@@ -8,6 +8,7 @@ import {
   type ConsensusState,
   type NodeId,
 } from '@lolraft/raft-core';
+import { replicaId } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Ledger } from '../../src/sim/checks/ledger.js';
@@ -73,6 +74,15 @@ describe('the checks of membership', () => {
     expect(late.violationOnSend({ type: 'timeoutNow', term: 1 }, b), 'by another than the leader').to.equal(
       'election safety',
     );
+  });
+
+  it('detect a replica number that is not above those that its host has had', () => {
+    const violationOf = (replica: number): string | undefined => {
+      const [first, next] = [replicaId(b, 5), replicaId(b, replica)];
+      const trial = new Trial().commit(configurationOf([a, first]), configurationOf([a, next], [first]));
+      return trial.kernel.violation?.rule;
+    };
+    expect([violationOf(6), violationOf(4)]).to.deep.equal([undefined, 'replica numbers']);
   });
 
   it('allow a removal notice only to a member whose removal is committed', () => {
