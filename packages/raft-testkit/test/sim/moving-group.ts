@@ -23,6 +23,8 @@ export class MovingGroup {
   readonly #after = new Map<SimNode, number>();
   /** The highest number that each store has run, and whether it has removed that replica. */
   readonly #stores = new Map<string, { readonly highest: number; readonly isGone: boolean }>();
+  /** A replica votes while it is being deleted. A lost disk in that time would be a second loss, and end the group. */
+  #isDropping = () => false;
 
   constructor(cluster: SimCluster, random: SimRandom) {
     this.#cluster = cluster;
@@ -50,7 +52,11 @@ export class MovingGroup {
   get isInPlace(): boolean {
     const configuration = this.#configuration;
     if (configuration === undefined || configuration.clusterVersion < REPLICA_IDS_SINCE) return false;
-    return membersOf(configuration).length === 3 && this.#wanted.every((node) => this.#votes(node, configuration));
+    return (
+      !this.#isDropping() &&
+      membersOf(configuration).length === 3 &&
+      this.#wanted.every((node) => this.#votes(node, configuration))
+    );
   }
 
   hasApplied(index: number): boolean {
@@ -65,7 +71,10 @@ export class MovingGroup {
 
   /** A host deletes its replica, though that is still a member. */
   dropReplica(): void {
-    this.#random.pick(this.#wanted).removeGroup(this.index);
+    const node = this.#random.pick(this.#wanted);
+    const [host, replica] = [node.host, node.group(this.index)];
+    node.removeGroup(this.index);
+    this.#isDropping = () => replica !== undefined && node.host === host && node.group(this.index) === replica;
   }
 
   /** Takes the next steps towards the wanted hosts. */
