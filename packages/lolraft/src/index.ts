@@ -12,7 +12,7 @@ export * from './client.js';
 
 // Runs and calls a `RaftApp`.
 export { RaftAppClient } from './raft-app/client.js';
-export type { RaftAppContext, RaftAppFactory } from './raft-app/factory.js';
+export type { GroupContext, RaftAppContext, RaftAppFactory } from './raft-app/factory.js';
 export type { CreateGroupOptions, GroupChangeOptions } from './groups/options.js';
 export type { RaftAppNode, RaftAppStartOptions } from './raft-app/node.js';
 

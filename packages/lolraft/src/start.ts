@@ -8,7 +8,7 @@ import type { App } from './legacy/class-app/types.js';
 import { type DeclaredNode, type DeclaredStartOptions, startDeclaredApp } from './declared-app/node.js';
 import { type DevStartOptions, startDevelopment } from './dev/start.js';
 import { readStartOptions } from './node/read-options.js';
-import { isFactory, type RaftAppFactory, refuseClass } from './raft-app/factory.js';
+import { type GroupContext, isFactory, type RaftAppFactory, refuseClass } from './raft-app/factory.js';
 import { type RaftAppNode, type RaftAppStartOptions, startRaftApp } from './raft-app/node.js';
 import { type ShardedNode, type ShardedStartOptions, type StartableApp, startShardedApp } from './sharded-app/node.js';
 import { isShardedApp } from './sharded-app/sharded-app.js';
@@ -43,7 +43,7 @@ export function start<A extends DeclaredApp>(
 export function start<S extends StartableApp>(options: OptionsInput<ShardedStartOptions<S>>): Promise<ShardedNode<S>>;
 /** The same for a function that makes a `RaftApp`. Its `codec` gives the types of calls; without one they are bytes. */
 export function start<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
-  options: OptionsInput<Omit<RaftAppStartOptions, 'app'>> & { readonly app: RaftAppFactory<C, R, Q, A> },
+  options: OptionsInput<Omit<RaftAppStartOptions, 'app'>> & { readonly app: RaftAppFactory<C, R, Q, A, GroupContext> },
 ): Promise<RaftAppNode<C, R, Q, A>>;
 /** The same for a class with `state` and `apply`. */
 export function start<A extends App>(options: OptionsInput<StartOptions<A>>): Promise<AppNode<A>>;

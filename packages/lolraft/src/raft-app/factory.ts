@@ -4,8 +4,6 @@ import { hasMethods } from '@lolraft/raft-core/internal';
 
 /** What belongs to one instance of a `RaftApp`. */
 export interface RaftAppContext {
-  /** The group of this instance: `main`, unless the node has the option `groups`. */
-  readonly group: string;
   /**
    * The folder for the files of this instance, which is created when you read this property. The instance that serves
    * `main` gets `state/main` in the node's folder. That of another group gets a folder beside it, which is deleted with
@@ -16,13 +14,19 @@ export interface RaftAppContext {
   readonly onClose: (cleanup: () => unknown) => void;
 }
 
+/** The context that `start` passes. */
+export interface GroupContext extends RaftAppContext {
+  /** The group of this instance: `main`, unless the node has the option `groups`. */
+  readonly group: string;
+}
+
 /**
  * Makes an instance of the app, with a state of its own. A node calls it once it knows its cluster, and before that to
  * replay or verify a backup. It closes each instance of a group before it makes the next. Without a `codec`, calls take
  * bytes.
  */
-export type RaftAppFactory<C = Uint8Array, R = Uint8Array, Q = C, A = R> = (
-  context: RaftAppContext,
+export type RaftAppFactory<C = Uint8Array, R = Uint8Array, Q = C, A = R, Context = RaftAppContext> = (
+  context: Context,
 ) => MaybePromise<RaftApp & { readonly codec?: AppCodec<C, R, Q, A> | undefined }>;
 
 export interface Instance<C, R, Q, A> {
@@ -50,7 +54,7 @@ export function refuseClass(factory: RaftAppFactory<unknown, unknown>): void {
 
 /** @throws {InvalidArgumentError} or the error of the factory. Its cleanups have run then. */
 export async function openInstance<C, R, Q, A>(
-  factory: RaftAppFactory<C, R, Q, A>,
+  factory: RaftAppFactory<C, R, Q, A, GroupContext>,
   group: string,
   folder: string,
 ): Promise<Instance<C, R, Q, A>> {

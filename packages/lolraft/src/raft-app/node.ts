@@ -7,11 +7,11 @@ import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import type { NodeHealth } from '../node/start-host.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
 import { RaftAppClient } from './client.js';
-import { type Instance, openInstance, type RaftAppFactory } from './factory.js';
+import { type GroupContext, type Instance, openInstance, type RaftAppFactory } from './factory.js';
 
 export interface RaftAppStartOptions<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends NodeOptions {
   /** Makes a `RaftApp`, such as `() => typedApp(new Counter(), codec)`. */
-  readonly app: RaftAppFactory<C, R, Q, A>;
+  readonly app: RaftAppFactory<C, R, Q, A, GroupContext>;
   /**
    * For a `RaftApp`: runs further groups beside `main`, each with a log and an instance of `app`. All stored groups
    * start again. Those in this list are created once all nodes run; it may be empty. Default: only `main` runs.

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'chai';
-import { AppError, defineApp, type RaftAppFactory, start } from '../../src/index.js';
+import { AppError, defineApp, type GroupContext, start } from '../../src/index.js';
 import { durableJournal, Journal } from '../raft-app/support.js';
 import { failure, testNodes } from '../support/cluster.js';
 import { append, GroupNodes, namesOf } from './support.js';
@@ -15,7 +15,7 @@ describe('the groups of one node', () => {
     expect(await append(node, 'eu', 'a')).to.equal('a');
     for (const id of ['anna', 'anna', 'broken']) expect(await node.createGroup(id)).to.equal(true);
     await append(node, 'anna', 'b');
-    const app: RaftAppFactory = ({ group }) => {
+    const app = ({ group }: GroupContext) => {
       if (group === 'broken') throw new AppError('BROKEN', 'no database');
       return new Journal();
     };
@@ -31,7 +31,7 @@ describe('the groups of one node', () => {
 
   it('have folders that differ in more than case, and that go with their replicas', async () => {
     const open = new Map<string, string>();
-    const app: RaftAppFactory = (context) => {
+    const app = (context: GroupContext) => {
       open.set(context.group, context.folder);
       context.onClose(() => open.delete(context.group));
       return durableJournal(context);
@@ -56,7 +56,7 @@ describe('the groups of one node', () => {
 
   it('refuse bad input, which leaves the name free', async () => {
     let isBroken = true;
-    const app: RaftAppFactory = ({ group }) => {
+    const app = ({ group }: GroupContext) => {
       if (group === 'anna' && isBroken) throw new AppError('BROKEN', 'no database');
       return new Journal();
     };

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { RESTORE_GAP } from '@lolraft/raft-core';
 import { expect } from 'chai';
-import { AppError, type RaftAppFactory } from '../../src/index.js';
+import { AppError, type GroupContext } from '../../src/index.js';
 import { durableJournal, Journal } from '../raft-app/support.js';
 import { failure, testNodes } from '../support/cluster.js';
 import { append, GroupNodes, holds, IDS, namesOf, votersOf } from './support.js';
@@ -36,7 +36,7 @@ describe('the restore of a group', () => {
     const refusing = (): never => {
       throw new AppError('OTHER_APP', 'no journal');
     };
-    const app: RaftAppFactory = ({ group }) => Object.assign(new Journal(), group === 'other' && { install: refusing });
+    const app = ({ group }: GroupContext) => Object.assign(new Journal(), group === 'other' && { install: refusing });
     const node = await cluster.start('n1', { app, groups: ['anna'] });
     await append(node, 'anna', 'a');
     const restore = await cluster.save(node, 'anna');
