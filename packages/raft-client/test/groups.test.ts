@@ -18,7 +18,7 @@ function counter(): RaftApp {
 const codeOf = (call: Promise<unknown>) =>
   call.then(
     () => 'success',
-    (error: { code: string }) => error.code,
+    (error: unknown) => (error as { code: string }).code,
   );
 
 describe('the clients of other groups', () => {

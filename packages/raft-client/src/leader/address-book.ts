@@ -30,9 +30,9 @@ export class AddressBook {
    * @param then gets whether there are new addresses. Without a parent, it is called at once.
    */
   findMore(then: (hasMore: boolean) => void): void {
-    if (this.#parent === undefined) return then(false);
     const known = this.all;
-    void this.#parent.refresh().then(() => then(this.all.some((address) => !known.includes(address))));
+    if (this.#parent === undefined) then(false);
+    else void this.#parent.refresh().then(() => then(this.all.some((address) => !known.includes(address))));
   }
 
   /** Replaces the configured addresses. */
