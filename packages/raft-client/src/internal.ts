@@ -5,7 +5,7 @@ export * from './diagnosis/merge.js';
 export { connectionProblems, unreachedPeers } from './diagnosis/connections.js';
 export { hasUnfitBuild, lastMigrationText, readinessText } from './diagnosis/deploy.js';
 export { diagnose, type Diagnosis } from './diagnosis/diagnose.js';
-export { combineGroups, groupStatesText, surveyGroups } from './diagnosis/groups.js';
+export { combineGroups, GROUPS_SERVICE, groupStatesText, surveyGroups } from './diagnosis/groups.js';
 export { compareNames, groupsText } from './diagnosis/names.js';
 export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
 export * from './diagnosis/problem.js';

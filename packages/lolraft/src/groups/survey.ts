@@ -1,5 +1,6 @@
 // How a node finds out what all nodes of its cluster know of a group.
 import type { RaftClient } from '@lolraft/raft-client';
+import { GROUPS_SERVICE } from '@lolraft/raft-client/internal';
 import {
   DEFAULT_GROUP,
   type GroupId,
@@ -12,8 +13,7 @@ import {
 } from '@lolraft/raft-core';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
-const SERVICE = 'lol.groups.v1.Groups';
-const METHOD = 'Report';
+const { name: SERVICE, method: METHOD } = GROUPS_SERVICE;
 /** Above the length of each valid id, so that a longer request is refused without being quoted in full. */
 const MAX_REQUEST_BYTES = 64;
 

@@ -12,6 +12,9 @@ import { type Findings, worksDespite } from './quorum.js';
 import type { GroupRow } from './report.js';
 import { type Survey, survey } from './survey.js';
 
+/** A node of `start` mounts this service if it has the option `groups`. */
+export const GROUPS_SERVICE = { name: 'lol.groups.v1.Groups', method: 'Report' } as const;
+
 /** Groups that are surveyed at a time, so that other calls of a node do not wait behind thousands of requests. */
 const CONCURRENT_SURVEYS = 16;
 const WORST_FIRST: readonly GroupRow['state'][] = ['unavailable', 'stopped', 'degraded', 'unknown', 'healthy'];

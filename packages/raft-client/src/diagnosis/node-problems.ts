@@ -12,6 +12,7 @@ import { isWaitingError, waitingErrorProblem, waitingNodeId } from './waiting.js
 export const CONNECTION_ADVICE =
   'if this lasts, look for refused connections in the logs. With TLS, each node needs a certificate for its own id ' +
   '(docs/security.md). Otherwise check the network between the nodes';
+const NO_REPLICA = 'start it with this group among its groups. If it has removed its replica, call joinGroup there';
 const DROP = 'drop it from the endpoints';
 
 export function groupFlag({ group }: NodeStatus): string {
@@ -40,7 +41,11 @@ export function replicaProblems(node: SurveyedNode, best: NodeStatus, hasLeader:
   const { failure, commitIndex, appliedIndex } = status;
   const local = localProblems(id, status);
   if (failure !== undefined) {
-    const ifOutside = byHand(`it is not a member, so end its process, and ${DROP}`);
+    const ifOutside = byHand(
+      best.group === DEFAULT_GROUP
+        ? `it is not a member, so end its process, and ${DROP}`
+        : 'it is not a member of this group. Keep it running for its other groups, and call removeGroup there',
+    );
     return isOutside(id, best) ? local.map((problem) => ({ ...problem, ...ifOutside })) : local;
   }
   const problems = [obstacleProblem(node, best, hasLeader) ?? [], local].flat();
@@ -89,8 +94,7 @@ export function hostProblems(node: SurveyedNode, best: NodeStatus | undefined, h
 function requestProblem(id: string, error: RaftError | undefined): Problem | undefined {
   const detail = error && withAdvice(error);
   const note = error?.code === 'UNAUTHENTICATED' ? `${detail}: pass a token (--token-file)` : detail;
-  if (lacksGroup(error))
-    return errorOf('noReplica', `${id} runs no replica`, byHand('start it with this group among its groups'), { note });
+  if (lacksGroup(error)) return errorOf('noReplica', `${id} runs no replica`, byHand(NO_REPLICA), { note });
   if (error !== undefined && failsHandshake(error))
     return errorOf('handshake', `the handshake with ${id} fails`, refusalRemedy(error, undefined, id), {
       detail,
@@ -140,7 +144,8 @@ function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLea
     // An endpoint may be a tunnel to a member.
     const text = `${id} does not respond, and is not a member${id === endpoint ? "'s address" : ''}`;
     // The directory of a host with several groups has the data of the others.
-    const start = best.group === DEFAULT_GROUP ? 'start it with an empty directory' : 'start it, and use addReplica';
+    const start =
+      best.group === DEFAULT_GROUP ? 'start it with an empty directory' : 'start it, and call joinGroup or addReplica';
     return errorOf('notMember', text, byHand(`${DROP}, or ${start} to add it`), { detail, note: detail });
   }
   const start = 'start it. If it exits or runs already, read its log, and check the network';

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT, wholeNumber } from '@lolraft/cli';
 import type { RaftClient } from '@lolraft/raft-client';
+import { groupsText } from '@lolraft/raft-client/internal';
 import {
   type Configuration,
   DeadlineExceededError,
@@ -18,6 +19,7 @@ import { changeText } from '../../membership/change-text.js';
 import { configurationOf } from '../../membership/configuration.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
 import { noteOtherGroups } from '../one-group.js';
+import { changeOtherGroups, type GroupChanges, planOtherGroups } from './all-groups.js';
 import { checkRemovalDates } from './removal-dates.js';
 
 const INTERVAL_MS = 500;
@@ -54,15 +56,18 @@ export async function confirmAndChange(
   );
   if (added.length > 0 && call.namedGroup !== undefined)
     await (await import('./new-members.js')).checkNewMembers(call.connection, added);
-  await noteOtherGroups(call, 'this changes only');
+  const others = await planOtherGroups(call, changes);
+  if (others === undefined) await noteOtherGroups(call, 'this changes only');
+  const change = (expected?: number): Promise<number> => makeChange(call, changes, expected, others);
   const isAttended = terminal.canAsk && terminal.isAttended === true;
-  if (json || options.yes === true || !isAttended || !changes.some(isIrreversible)) return makeChange(call, changes);
+  if (json || options.yes === true || !isAttended || !changes.some(isIrreversible)) return change();
   const status = await client.status();
   const { index, joint, committed } = status.membership;
   // During another change, the steps cannot be predicted. The leader decides whether the two are compatible.
   const isChanging = joint || !committed;
   const lines = isChanging ? changes.map(changeText) : linesOf(configurationOf(status), changes);
-  if (lines.length === 0) return makeChange(call, changes);
+  if (others !== undefined && others.size > 0) lines.push(`the same in ${groupsText([...others.keys()])}`);
+  if (lines.length === 0) return change();
   terminal.note(`cluster ${status.clusterId}, led by ${status.id}:`);
   for (const line of lines) terminal.note(`  ${line}`);
   if (!(await call.confirm('go on? [y/N] ', '--yes'))) {
@@ -70,7 +75,7 @@ export async function confirmAndChange(
     return EXIT.failed;
   }
   // The confirmation only holds for the membership that was shown.
-  return isChanging || options.expected !== undefined ? makeChange(call, changes) : makeChange(call, changes, index);
+  return isChanging || options.expected !== undefined ? change() : change(index);
 }
 
 function linesOf(current: Configuration, changes: readonly MemberChange[]): string[] {
@@ -85,6 +90,7 @@ export async function makeChange(
   call: OnlineCall<ChangeFlags>,
   changes: readonly MemberChange[],
   expected = call.options.expected === undefined ? undefined : wholeNumber(call.options.expected, 'expected'),
+  others?: GroupChanges,
 ): Promise<number> {
   const { client, terminal, namedTimeout } = call;
   await checkRemovalDates(call, changes);
@@ -93,12 +99,13 @@ export async function makeChange(
     terminal.note(
       'raftctl: forced: not waiting for new voters to catch up, so the cluster may commit nothing until they have',
     );
+  const inMain = others === undefined ? expected : await changeOtherGroups(call, others, { force, expected });
   const watching = new AbortController();
   const watch = call.json || !terminal.isWatched ? undefined : showProgress(call, changes, watching.signal);
   try {
     const { index } = await client.changeMembership(changes, {
       force,
-      ...(expected === undefined ? undefined : { expected }),
+      ...(inMain === undefined ? undefined : { expected: inMain }),
       ...(namedTimeout === undefined ? undefined : { timeout: namedTimeout }),
     });
     watching.abort();

@@ -38,7 +38,7 @@ export function checkReturns(s: ConsensusState, goal: Configuration): void {
     if (findMember(goal, id) !== undefined && isRemovedStore(s, id, s.peerStores.get(id)))
       throw new InvalidArgumentError(
         `${id} was removed, and runs with its old data directory: give it an empty one. ` +
-          'If it has other groups there, keep the directory, and use addReplica instead',
+          'If it has other groups there, keep the directory, and use joinGroup or addReplica instead',
       );
 }
 

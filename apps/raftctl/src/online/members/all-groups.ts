@@ -1,0 +1,139 @@
+// On nodes of `start` with the option `groups`, the members of `main` are the nodes of the cluster. So without
+// `--group`, a node is removed, replaced or moved in each group that has it. The rules:
+//
+// 1. A node leaves `main` last. After a failure it is still a node of the cluster, and the command can be repeated.
+// 2. Nothing is changed if the node that is to be removed has the only copy of a group.
+// 3. A successor joins `main` first, because only then does it run groups.
+import { GROUPS_SERVICE, groupsText } from '@lolraft/raft-client/internal';
+import {
+  ConfigurationChangedError,
+  DEFAULT_GROUP,
+  InvalidArgumentError,
+  type MemberChange,
+  type MembershipStatus,
+  MethodNotFoundError,
+  RaftError,
+} from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import type { OnlineCall } from '../../command.js';
+import { findAllGroups } from '../find-groups.js';
+
+/** Groups that are changed at a time. Each new replica may fetch a snapshot. */
+const CONCURRENT_CHANGES = 8;
+
+/** The changes for each group other than `main`. */
+export type GroupChanges = ReadonlyMap<string, readonly MemberChange[]>;
+
+function concernsAllGroups({ type }: MemberChange): boolean {
+  return type === 'remove' || type === 'replace' || type === 'move';
+}
+
+/**
+ * Undefined if the changes concern only the group of the call.
+ * @throws {RaftError} if a group has no leader, or by rule 2.
+ */
+export async function planOtherGroups(
+  call: OnlineCall,
+  changes: readonly MemberChange[],
+): Promise<GroupChanges | undefined> {
+  const { client, endpoints, namedGroup } = call;
+  const ofNodes = changes.filter(concernsAllGroups);
+  if (namedGroup !== undefined || ofNodes.length === 0) return undefined;
+  const { running, stopped } = await findAllGroups(client, endpoints);
+  running.delete(DEFAULT_GROUP);
+  if (running.size + stopped.size === 0 || !(await hasGroupsOption(call))) return undefined;
+  const named = new Set<string>(ofNodes.map(({ id }) => id));
+  const removed = new Set<string>(ofNodes.flatMap(({ type, id }) => (type === 'remove' ? id : [])));
+  const stranded = [...stopped].flatMap(([group, nodes]) =>
+    !running.has(group) && nodes.some((node) => named.has(node)) ? group : [],
+  );
+  const plan = new Map<string, MemberChange[]>();
+  await forEachGroup(running.keys(), async (group) => {
+    const { members } = await membershipOf(call, group, running.get(group) ?? [], named);
+    const own = ofNodes.filter(({ id }) => members.some((member) => hostOfReplica(member.id) === id));
+    if (own.length === 0) return;
+    plan.set(group, own);
+    if (members.every(({ id, role }) => role === 'learner' || removed.has(hostOfReplica(id)))) stranded.push(group);
+  });
+  if (stranded.length > 0)
+    throw new InvalidArgumentError(
+      `no other node has a running voter of ${groupsText(stranded)}, so nothing was changed: ` +
+        'first call joinGroup on another node, or end the group by removeGroup',
+    );
+  return plan;
+}
+
+async function hasGroupsOption({ client }: OnlineCall): Promise<boolean> {
+  const { name, method } = GROUPS_SERVICE;
+  try {
+    await client.call(name, method, new TextEncoder().encode(DEFAULT_GROUP), { idempotent: true });
+    return true;
+  } catch (error) {
+    if (error instanceof MethodNotFoundError) return false;
+    throw error;
+  }
+}
+
+/** A group without the named nodes needs no leader, so its replicas are asked first. */
+async function membershipOf(
+  { client }: OnlineCall,
+  group: string,
+  endpoints: readonly string[],
+  named: ReadonlySet<string>,
+): Promise<Pick<MembershipStatus, 'members'>> {
+  const ofGroup = client.group(group);
+  const statuses = await Promise.all(endpoints.map((endpoint) => ofGroup.status(endpoint)));
+  // A removed replica may have missed its removal, and still list itself.
+  const [newest] = statuses.map(({ membership }) => membership).sort((a, b) => b.index - a.index);
+  const members = newest?.members ?? [];
+  return members.some(({ id }) => named.has(hostOfReplica(id))) ? (await ofGroup.status()).membership : { members };
+}
+
+/**
+ * Call it before the changes of `main`.
+ * @returns the index to expect for those, if `expected` is set.
+ * @throws {RaftError}
+ */
+export async function changeOtherGroups(
+  { client, terminal, json, namedTimeout }: OnlineCall,
+  plan: GroupChanges,
+  { force, expected }: { readonly force: boolean; readonly expected: number | undefined },
+): Promise<number | undefined> {
+  if (plan.size === 0) return expected;
+  const options = { force, ...(namedTimeout !== undefined && { timeout: namedTimeout }) };
+  const { members, index } = (await client.status()).membership;
+  if (expected !== undefined && expected !== index) throw new ConfigurationChangedError(expected, index);
+  const successors = new Map([...plan.values()].flat().flatMap((c) => (c.type === 'replace' ? [[c.by.id, c.by]] : [])));
+  for (const successor of successors.values())
+    if (!members.some(({ id }) => id === successor.id))
+      await client.changeMembership([{ type: 'add', ...successor, role: 'learner' }], options);
+  await forEachGroup(plan.keys(), async (group) => {
+    await client.group(group).changeMembership(plan.get(group) ?? [], options);
+  });
+  if (!json) terminal.note(`raftctl: done in ${groupsText([...plan.keys()])}`);
+  // A successor has changed the configuration of `main` since.
+  return successors.size === 0 ? expected : undefined;
+}
+
+/** Stops at the first failure, and names its group. */
+async function forEachGroup(groups: Iterable<string>, step: (group: string) => Promise<void>): Promise<void> {
+  const queue = [...groups];
+  const work = async (): Promise<void> => {
+    for (let group = queue.shift(); group !== undefined; group = queue.shift())
+      try {
+        await step(group);
+      } catch (error) {
+        queue.length = 0;
+        if (!(error instanceof RaftError)) throw error;
+        const { code, outcome, retryable } = error;
+        const advice = 'Repair that group and repeat this command, or change only main with --group main';
+        throw new RaftError(code, `in group ${group}: ${error.message}. ${advice}`, {
+          outcome,
+          retryable,
+          cause: error,
+        });
+      }
+  };
+  for (const result of await Promise.allSettled(Array.from({ length: CONCURRENT_CHANGES }, work)))
+    if (result.status === 'rejected') throw result.reason;
+}
