@@ -147,10 +147,13 @@ export class RaftClient implements AsyncDisposable {
   readonly #services: ServiceCalls;
   /** The client that has made this one with `group`, and owns the links. */
   readonly #parent: RaftClient | undefined;
-  /** What `group` returns. A group that no node has is dropped, so that wrong ids take no memory. */
-  readonly #groups = new Map<string, RaftClient>();
-  /** The clients of other groups that have used a link for their leader, and so need its events. */
+  /**
+   * The clients of other groups that need the events of the links. One enters when it searches for its leader, and
+   * leaves if no node has its group. So ids that are wrong or unused take no memory.
+   */
   readonly #linkUsers = new Set<RaftClient>();
+  /** One of those for each group, which `group` returns. */
+  readonly #groups = new Map<string, RaftClient>();
   #refreshing: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
   /**
@@ -190,15 +193,15 @@ export class RaftClient implements AsyncDisposable {
       sharesLinks: parent !== undefined,
       unsentOpen: () => this.#sessions.unsentOpen,
       isWanted: () => this.#leader.areWaiting || this.#longRunning.areWaiting,
-      onFound: () => {
-        if (parent !== undefined) parent.#linkUsers.add(this);
-        this.#resume();
+      onSearch: () => {
+        if (parent !== undefined) parent.#remember(this);
       },
+      onFound: () => this.#resume(),
       onLeaderless: () => this.onLeaderless?.(),
       onPermanentFailure: (error) => {
         this.#leader.fail(error);
         this.#longRunning.fail(error);
-        if (parent !== undefined && !parent.#linkUsers.has(this)) parent.#forget(this);
+        if (parent !== undefined) parent.#forget(this);
       },
     });
     this.#calls = new Calls(checked, () => this.#sessions.openError ?? this.#search.lastError);
@@ -232,26 +235,32 @@ export class RaftClient implements AsyncDisposable {
 
   /**
    * The client of another group of the same cluster. It uses the connections and options of this client, but has its
-   * own session and limits. An id gives the same client until you close that. It also closes with this client.
+   * own session and limits. All callers share it, so it closes only with this client, and its own `close` does nothing.
    * @throws {InvalidArgumentError} if `id` is no valid id of a group.
    * @throws {ClosedError}
    */
   group(id: string): RaftClient {
     if (this.#parent !== undefined) return this.#parent.group(id);
     if (this.#closing !== undefined) throw new ClosedError('the client');
-    let client = this.#groups.get(id);
-    if (client === undefined) {
-      const options = { ...this.#options, group: groupId(id) };
-      PARENTS.set(options, this);
-      this.#groups.set(id, (client = new RaftClient(options)));
-    }
-    return client;
+    const known = this.#groups.get(id);
+    if (known !== undefined) return known;
+    const options = { ...this.#options, group: groupId(id) };
+    PARENTS.set(options, this);
+    return new RaftClient(options);
+  }
+
+  #remember(client: RaftClient): void {
+    const { group } = client.#options;
+    if (!this.#groups.has(group)) this.#groups.set(group, client);
+    this.#linkUsers.add(client);
+    if (this.#closing !== undefined) void (client.#closing ??= client.#close());
   }
 
   #forget(client: RaftClient): void {
     const { group } = client.#options;
     if (this.#groups.get(group) === client) this.#groups.delete(group);
     this.#linkUsers.delete(client);
+    client.#sessions.drop();
   }
 
   #refreshAddresses(): Promise<void> {
@@ -642,11 +651,9 @@ export class RaftClient implements AsyncDisposable {
     return this.#calls.make(request, options, repeatable, this.#leader);
   }
 
-  /**
-   * Settles all calls and ends all connections. Idempotent. A result of `group` leaves the connections open, and with
-   * them the streams that have begun.
-   */
+  /** Settles all calls and ends all connections. Idempotent. It does nothing for a result of `group`. */
   close(): Promise<void> {
+    if (this.#parent !== undefined) return Promise.resolve();
     this.#closing ??= this.#close();
     return this.#closing;
   }
@@ -656,8 +663,7 @@ export class RaftClient implements AsyncDisposable {
     this.#search.stop();
     this.#services.close();
     this.#calls.close();
-    if (this.#parent !== undefined) this.#parent.#forget(this);
-    const others = [...this.#groups.values(), ...this.#linkUsers].map((client) => client.close());
+    const others = [...this.#linkUsers].map((client) => (client.#closing ??= client.#close()));
     await (others.length === 0 ? sessionClosed : Promise.all([sessionClosed, ...others]));
     if (this.#parent === undefined) await this.#links.close();
   }

@@ -28,6 +28,7 @@ describe('the clients of other groups', () => {
   let client: RaftClient;
   let dials: string[];
   let streams: number;
+  let statusRequests: { now: number; most: number };
 
   beforeEach(async () => {
     const network = new MemoryNetwork();
@@ -44,14 +45,18 @@ describe('the clients of other groups', () => {
         }),
       ),
     );
-    [dials, streams] = [[], 0];
+    [dials, streams, statusRequests] = [[], 0, { now: 0, most: 0 }];
     const transport: ClientTransport = {
       async connect(address, options) {
         const connection = await network.client().connect(address, options);
         dials.push(address);
         return {
           closed: connection.closed,
-          call: (request, call) => connection.call(request, call),
+          call(request, call) {
+            if (request.type !== 'status') return connection.call(request, call);
+            statusRequests.most = Math.max(statusRequests.most, ++statusRequests.now);
+            return connection.call(request, call).finally(() => statusRequests.now--);
+          },
           stream: (request, call) => (streams++, connection.stream(request, call)),
           close: () => connection.close(),
         };
@@ -79,6 +84,11 @@ describe('the clients of other groups', () => {
     expect(dials.sort()).to.deep.equal(members.map(({ address }) => address));
   });
 
+  it('search for only a few leaders at a time', async () => {
+    await Promise.allSettled(Array.from({ length: 200 }, (_, i) => write(client.group(`none-${i}`))));
+    expect(statusRequests.most).to.be.within(32, 3 * 33);
+  });
+
   it('find a group that no endpoint runs', async () => {
     await createAtN3('far');
     expect(await write(client.group('far'))).to.equal('1');
@@ -99,16 +109,17 @@ describe('the clients of other groups', () => {
     expect(await codeOf(write(early))).to.equal('CLOSED');
   });
 
-  it('close alone, or with the client that has made them', async () => {
+  it('are shared once they are used, and close only with the client that has made them', async () => {
     const [first, second] = [client.group('g0'), client.group('g1')];
+    const unused = client.group('g2');
+    expect(client.group('g2')).not.to.equal(unused);
+    const writes = [write(first), write(second)];
     expect(second.group('g0')).to.equal(first);
-    await Promise.all([write(first), write(second)]);
     await first.close();
-    expect(await codeOf(write(first))).to.equal('CLOSED');
-    expect([await write(second), await write(client.group('g0'))]).to.deep.equal(['2', '2']);
+    expect([...(await Promise.all(writes)), await write(first)]).to.deep.equal(['1', '1', '2']);
     expect(dials).to.deep.equal([...new Set(dials)]);
     await client.close();
-    expect(await codeOf(write(second))).to.equal('CLOSED');
+    for (const each of [second, unused]) expect(await codeOf(write(each))).to.equal('CLOSED');
     expect(() => client.group('g2'))
       .to.throw()
       .with.property('code', 'CLOSED');

@@ -34,7 +34,7 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
   }
 
   /**
-   * The client of another group with the same codec, on the same connections. It closes with this client.
+   * The client of another group with the same codec, on the same connections. It closes only with this client.
    * @throws {InvalidArgumentError} if `id` is no valid id of a group.
    */
   group(id: string): RaftAppClient<C, R, Q, A>;

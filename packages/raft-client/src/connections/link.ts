@@ -54,6 +54,8 @@ const MAY_BE_LOCAL: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 
 /** The timeout of the status probe to a suspected node, as a multiple of `silence`. */
 const PROBE_TIMEOUT_FACTOR = 30;
+/** Concurrent status requests of groups that search for their leaders on one link. */
+const MAX_SEARCHES = 32;
 
 /**
  * A connection with a liveness check. A paused process keeps its connections open but never responds. So if a response
@@ -82,6 +84,9 @@ export class Link implements AttemptLink {
   /** The connection's `received` counter at the last liveness check. */
   #received: number | undefined;
   #streams = 0;
+  /** The calls of `statusInTurn` in flight, and those that wait. */
+  #searches = 0;
+  readonly #waitingSearches: (() => void)[] = [];
   /** Whether a newer connection has replaced this one. */
   #isRetired = false;
   /** Why the connection has ended; undefined while it is open. */
@@ -178,6 +183,22 @@ export class Link implements AttemptLink {
       });
       this.send(request, { timeout }, attempt);
     });
+  }
+
+  /**
+   * `status` for the searches of many groups. Sent all at once, their requests would time out at a busy node, and be
+   * repeated. So only a few are in flight, and the timeout begins when the request is sent.
+   */
+  async statusInTurn(timeout: number, request: StatusRequest): Promise<StatusResponse> {
+    if (this.#searches < MAX_SEARCHES) this.#searches++;
+    else await new Promise<void>((resolve) => this.#waitingSearches.push(resolve));
+    try {
+      return await this.status(timeout, request);
+    } finally {
+      const next = this.#waitingSearches.shift();
+      if (next === undefined) this.#searches--;
+      else next();
+    }
   }
 
   stream(request: StreamRequest, options: CallOptions): AsyncGenerator<StreamItem, void, undefined> {

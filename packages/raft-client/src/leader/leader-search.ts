@@ -36,6 +36,8 @@ export interface LeaderSearchOptions {
   readonly unsentOpen: () => SessionRequest | undefined;
   /** Whether any call is waiting for a leader. */
   readonly isWanted: () => boolean;
+  /** Called before each round of a search, and before it ends with a leader. */
+  readonly onSearch: () => void;
   readonly onFound: () => void;
   /** Calls have waited for a leader for some time. Called again in each round. */
   readonly onLeaderless: () => void;
@@ -165,7 +167,10 @@ export class LeaderSearch {
     this.#searchStartedAt = clock.now();
     this.#standIn.begin(addresses.all);
     for (let round = 1; this.#shouldContinue || round <= minRounds; round++) {
+      this.#options.onSearch();
       this.#probed.clear();
+      // A known node may be down, and the group on one that has joined since. The next round probes that.
+      if (round > 1) addresses.findMore(() => undefined);
       // The group may have moved to a node that did not have it before.
       if (round === 1 || this.#probing.size === 0) this.#permanentErrors.clear();
       if (this.#shouldContinue && clock.now() - this.#searchStartedAt >= LEADERLESS_AFTER_MS)
@@ -199,7 +204,10 @@ export class LeaderSearch {
     let link = connected;
     try {
       link ??= await this.#connect(address);
-      const { status } = await link.status(PROBE_TIMEOUT_FACTOR * this.#options.silence, this.#statusRequest);
+      const timeout = PROBE_TIMEOUT_FACTOR * this.#options.silence;
+      const { status } = await (this.#options.sharesLinks
+        ? link.statusInTurn(timeout, this.#statusRequest)
+        : link.status(timeout, this.#statusRequest));
       if (!this.#stopped) leaderHint = this.#learn(link, status);
       this.#permanentErrors.delete(address);
     } catch (error) {
@@ -285,6 +293,7 @@ export class LeaderSearch {
 
   #setLeader(link: Link, term: number): void {
     if (!link.isUsable) return;
+    this.#options.onSearch();
     this.#leader = link;
     this.#leaderTerm = term;
     this.#standIn.dismiss();

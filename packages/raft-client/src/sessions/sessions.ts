@@ -83,7 +83,7 @@ export class Sessions {
    * applied. In that case it fails, and its outcome is unknown.
    */
   expired(call: Call, error: RaftError): void {
-    if (call.session === this.#current) this.#dropSession();
+    if (call.session === this.#current) this.drop();
     if (call.isInDoubt) {
       call.reject(error);
       return;
@@ -93,7 +93,8 @@ export class Sessions {
     this.#pump();
   }
 
-  #dropSession(): void {
+  /** Leaves the session to expire. The next write opens a new one. */
+  drop(): void {
     this.#current = undefined;
     this.#keepAliveTimer?.cancel();
   }
@@ -160,7 +161,7 @@ export class Sessions {
       (thrown: unknown) => {
         const error = asRaftError(thrown);
         // After any other error, the next keep-alive is the retry.
-        if (error.code === 'SESSION_EXPIRED' && session === this.#current) this.#dropSession();
+        if (error.code === 'SESSION_EXPIRED' && session === this.#current) this.drop();
       },
     );
   }
@@ -171,7 +172,7 @@ export class Sessions {
   close(leader: Link | undefined): Promise<void> {
     this.#stopped = true;
     const session = this.#current;
-    this.#dropSession();
+    this.drop();
     if (session === undefined || leader === undefined) return Promise.resolve();
     return new Promise((resolve) => {
       const attempt = new Attempt(leader, {
