@@ -10,23 +10,15 @@ import {
   type RestoreSource,
 } from '@lolraft/raft-core';
 import { REPLICA_IDS_SINCE } from '@lolraft/raft-core/internal';
-import { type Decision, decide, newestMembership, recordOf } from './decide.js';
+import { type Decision, decide, recordOf } from './decide.js';
 import type { CreateGroupOptions } from './options.js';
 import type { Replicas } from './replicas.js';
-import {
-  mainMembership,
-  type Membership,
-  type Report,
-  reportOf,
-  type Survey,
-  survey,
-  type SurveyDeps,
-} from './survey.js';
+import { mainMembership, type Membership, reportOf, type Survey, survey, type SurveyDeps } from './survey.js';
 
 /** Why a node is to get a replica. */
 export type Request =
-  /** A call of `createGroup`. */
-  | ({ readonly type: 'call' } & Pick<CreateGroupOptions, 'members' | 'restore'>)
+  /** A call of `createGroup`. Its timeout does not end a survey, so that its error can name the missing node. */
+  | ({ readonly type: 'call'; readonly surveySignal: AbortSignal } & Pick<CreateGroupOptions, 'members' | 'restore'>)
   /** The option `groups` names it. */
   | { readonly type: 'option' }
   /** A peer has sent a message for it. That never bootstraps a group. */
@@ -55,9 +47,9 @@ export class ReplicaCreator {
   /** Only one attempt for a group may run at a time. @throws {RaftError} or the error of the app's factory. */
   async attempt(id: GroupId, request: Request, signal: AbortSignal): Promise<Attempt> {
     const { host, replicas, attempts } = this.#deps;
-    const { members, restore } = request.type === 'call' ? request : {};
+    const { members, restore, surveySignal = signal } = request.type === 'call' ? request : {};
     if (replicas.find(id) !== undefined || host.removedReplica(id) !== undefined) {
-      if (restore !== undefined) this.#skipRestore(id, restore, (await this.survey(id, signal)).reports);
+      if (restore !== undefined) throw usedNameError(id, restore);
       return replicas.find(id) !== undefined;
     }
     const main = mainMembership(host);
@@ -66,17 +58,18 @@ export class ReplicaCreator {
     if (request.type !== 'message') attempts.set(id, description);
     try {
       const own = reportOf(host, id, attempts.get(id));
-      const found = await survey({ ...this.#deps, signal }, id, main, own);
-      if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+      const found = await survey({ ...this.#deps, signal: surveySignal }, id, main, own);
       const decision = decide(found, own);
       if (decision.type === 'wait') return decision;
-      if (decision.type !== 'unused') return await this.#follow(id, request, decision, found);
+      if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+      if (decision.type !== 'unused') return await this.#follow(id, request, decision, found, signal);
       const record = recordOf(initialMembersOf(main, ids));
       if (!record.some((member) => member.id === host.id) || !this.#mayBootstrap(id, request, main)) return false;
       await this.#bootstrap(
         id,
         record,
         restore === undefined ? undefined : await this.#deps.openBackup(id, restore, signal),
+        signal,
       );
       return true;
     } finally {
@@ -91,12 +84,18 @@ export class ReplicaCreator {
   }
 
   /** For a name that is used. */
-  async #follow(id: GroupId, request: Request, decision: Decision, { reports, incomplete }: Survey): Promise<Attempt> {
+  async #follow(
+    id: GroupId,
+    request: Request,
+    decision: Decision,
+    { incomplete }: Survey,
+    signal: AbortSignal,
+  ): Promise<Attempt> {
     const { replicas } = this.#deps;
-    if (request.type === 'call' && request.restore !== undefined) this.#skipRestore(id, request.restore, reports);
+    if (request.type === 'call' && request.restore !== undefined) throw usedNameError(id, request.restore);
     if (decision.type === 'member') {
-      if (decision.record !== undefined) await this.#bootstrap(id, decision.record, undefined);
-      else await replicas.create(id, { initial: 'existing', replica: decision.replica });
+      if (decision.record !== undefined) await this.#bootstrap(id, decision.record, undefined, signal);
+      else await replicas.create(id, { initial: 'existing', replica: decision.replica }, signal);
       return true;
     }
     if (decision.type === 'ended') await replicas.remove(id);
@@ -116,18 +115,22 @@ export class ReplicaCreator {
     return request.type === 'call';
   }
 
-  /** @throws {GroupExistsError} unless the group began with a backup, as after an earlier run of the same call. */
-  #skipRestore(id: GroupId, file: string, reports: readonly Report[]): void {
-    const { host, log } = this.#deps;
-    const index = Math.max(host.groups.get(id)?.status().lastIndex ?? 0, newestMembership(reports)?.index ?? 0);
-    if (index < RESTORE_GAP)
-      throw new GroupExistsError(`the name ${id} is used in this cluster: restore ${file} under another name`);
-    log.warn({ group: id }, `${file} is not read: the group was restored before`);
+  #bootstrap(
+    id: GroupId,
+    members: readonly MemberOption[],
+    restore: RestoreSource | undefined,
+    signal: AbortSignal,
+  ): Promise<void> {
+    return this.#deps.replicas.create(
+      id,
+      { initial: 'new', members, restore, clusterVersion: REPLICA_IDS_SINCE },
+      signal,
+    );
   }
+}
 
-  #bootstrap(id: GroupId, members: readonly MemberOption[], restore: RestoreSource | undefined): Promise<void> {
-    return this.#deps.replicas.create(id, { initial: 'new', members, restore, clusterVersion: REPLICA_IDS_SINCE });
-  }
+function usedNameError(id: GroupId, file: string): GroupExistsError {
+  return new GroupExistsError(`the name ${id} is used in this cluster, so ${file} is not read: choose another name`);
 }
 
 /** @throws {InvalidArgumentError} */

@@ -29,6 +29,7 @@ const CREATE_TIMEOUT = 10_000;
 const MOVE_TIMEOUT = 600_000;
 /** Milliseconds between two attempts to create a replica. */
 const RETRY = { min: 20, max: 1_000 };
+const RETRY_AFTER_ERROR = { min: 200, max: 10_000 };
 /** Milliseconds after which a node logs why it still lacks a replica. */
 const WARNING_DELAY = 5_000;
 
@@ -60,27 +61,29 @@ export class Groups {
   readonly #attempts = new Map<GroupId, string>();
   /** The tail of each group's queue of operations. */
   readonly #queues = new Map<GroupId, Promise<unknown>>();
-  /** The groups that the node is trying to create by itself, by the reason. */
-  readonly #wanted: Record<'option' | 'message', Set<GroupId>>;
+  /** The groups of the option whose first attempt has not ended. Clients wait for them. */
+  readonly #starting: Set<GroupId>;
+  /** The groups that the node is trying to create, because a peer has sent a message for them. */
+  readonly #reported = new Set<GroupId>();
   #hasSeenLeader = false;
   #running: Running | undefined;
 
   constructor(deps: GroupsDeps) {
     const { host, named } = deps;
     this.#deps = deps;
-    this.#wanted = { option: new Set(named.map(groupId)), message: new Set() };
+    this.#starting = new Set(named.map(groupId));
     setMaxListeners(0, this.#closing.signal);
     host.events.on('state', ({ group, leader }) => {
       this.#hasSeenLeader ||= group === DEFAULT_GROUP && leader !== undefined;
     });
     host.events.on('groupMissing', ({ group, state }) => {
-      if (state !== undefined || this.#wanted.message.has(group)) return;
-      this.#wanted.message.add(group);
+      if (state !== undefined || this.#reported.has(group)) return;
+      this.#reported.add(group);
       if (this.#running !== undefined) void this.#createInBackground(group, 'message');
     });
     this.service = {
       ...reportService((id) => reportOf(host, id, this.#attempts.get(id))),
-      isStarting: () => this.#running === undefined || this.#wanted.option.size > 0,
+      isStarting: () => this.#running === undefined || this.#starting.size > 0,
     };
   }
 
@@ -92,8 +95,8 @@ export class Groups {
   begin(client: RaftClient, initialMembers: readonly MemberOption[]): void {
     const creator = new ReplicaCreator({ ...this.#deps, client, initialMembers, attempts: this.#attempts });
     this.#running = { client, creator };
-    for (const type of ['option', 'message'] as const)
-      for (const id of this.#wanted[type]) void this.#createInBackground(id, type);
+    for (const id of this.#starting) void this.#createInBackground(id, 'option');
+    for (const id of this.#reported) void this.#createInBackground(id, 'message');
   }
 
   /** Ends all waits for other nodes. */
@@ -111,15 +114,36 @@ export class Groups {
   async create(name: string, input: unknown): Promise<boolean> {
     const id = checkGroupName(name);
     const { timeout = this.#deps.timeout, signal, ...request } = readCreateOptions(input, this.#warn);
-    let deadline = this.#clock.now() + (timeout ?? CREATE_TIMEOUT);
-    return await this.#untilClosed(signal, (ended) =>
-      this.#repeat(id, { type: 'call', ...request }, ended, (reason) => {
-        // Like the node's other calls, it waits for initial members that start much later.
-        if (timeout === undefined && !this.#hasSeenLeader) deadline = this.#clock.now() + CREATE_TIMEOUT;
-        if (this.#clock.now() >= deadline)
-          throw new UnavailableError(`group ${id} is not created, which needs all nodes: ${reason}`, 'not_applied');
-      }),
+    let reason = 'the function app has not returned';
+    const expired = new AbortController();
+    // Like the node's other calls, it waits for initial members that start much later. A restore may take long too.
+    const expire = (): void => {
+      if (timeout === undefined && !this.#hasSeenLeader) timer = this.#clock.setTimer(CREATE_TIMEOUT, expire);
+      else expired.abort();
+    };
+    let timer = this.#clock.setTimer(
+      timeout ?? (request.restore === undefined ? CREATE_TIMEOUT : MOVE_TIMEOUT),
+      expire,
     );
+    try {
+      return await this.#untilClosed(signal, async (surveySignal) => {
+        const ended = AbortSignal.any([surveySignal, expired.signal]);
+        const isHere = await this.#repeat(id, { type: 'call', ...request, surveySignal }, ended, (why) => {
+          reason = `that needs all nodes, and ${why}`;
+        });
+        // Until a majority has stored the group, it would not survive a stop of this node.
+        const group = this.#deps.host.groups.get(id);
+        reason = 'its other members have not created their replicas: read their logs';
+        if (group?.status().membership.index === 0) await group.waitForLeader({ signal: ended });
+        return isHere;
+      });
+    } catch (error) {
+      if (!(error instanceof AbortedError) || !expired.signal.aborted) throw error;
+      const outcome = this.#deps.replicas.find(id) === undefined ? 'not_applied' : 'unknown';
+      throw new UnavailableError(`group ${id} is not created: ${reason}`, outcome);
+    } finally {
+      timer.cancel();
+    }
   }
 
   join(name: string, input: unknown): Promise<void> {
@@ -167,24 +191,30 @@ export class Groups {
     });
   }
 
+  /** It also repeats an attempt that has failed, because a peer's message for the group is reported only once. */
   async #createInBackground(id: GroupId, type: 'option' | 'message'): Promise<void> {
     const { log } = this.#deps;
     const { signal } = this.#closing;
     let warnAt = this.#clock.now() + WARNING_DELAY;
-    try {
-      await this.#repeat(id, { type }, signal, (why) => {
-        if (this.#clock.now() < warnAt || !this.#hasSeenLeader) return;
-        warnAt = Infinity;
-        log.warn({ group: id, why }, 'the group is not created yet');
-      });
-    } catch (err) {
-      if (!signal.aborted) log.error({ group: id, err }, 'the group cannot be created on this node');
-    } finally {
-      this.#wanted[type].delete(id);
-    }
+    const onWait = (why: string): void => {
+      if (this.#clock.now() < warnAt || !this.#hasSeenLeader) return;
+      warnAt = Infinity;
+      log.warn({ group: id, why }, 'the group is not created yet');
+    };
+    for (let failures = 1; !signal.aborted; failures++)
+      try {
+        await this.#repeat(id, { type }, signal, onWait);
+        break;
+      } catch (err) {
+        if (failures === 1 && !this.#closing.signal.aborted)
+          log.error({ group: id, err }, 'the group cannot be created on this node, which keeps trying');
+        if (type === 'option') this.#starting.delete(id);
+        await waitFor(this.#clock, backoff(RETRY_AFTER_ERROR, failures, Math.random), signal);
+      }
+    (type === 'option' ? this.#starting : this.#reported).delete(id);
   }
 
-  /** @param onWait is called before each further attempt, and may throw. */
+  /** @param onWait is called before each further attempt. */
   async #repeat(id: GroupId, request: Request, signal: AbortSignal, onWait: (why: string) => void): Promise<boolean> {
     for (let failures = 1; ; failures++) {
       const result = await this.#enqueue(id, signal, ({ creator }) => creator.attempt(id, request, signal));

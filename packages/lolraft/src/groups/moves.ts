@@ -40,7 +40,7 @@ export async function join(deps: MoveDeps, id: GroupId): Promise<void> {
   const after = isKept ? undefined : last;
   const { replica } = await client.addReplica({ id: host.id, address: host.address }, { ...remaining(), after });
   if (local !== undefined && replica !== last) await replicas.remove(id);
-  if (replicas.find(id) === undefined) await replicas.create(id, { initial: 'existing', replica });
+  if (replicas.find(id) === undefined) await replicas.create(id, { initial: 'existing', replica }, remaining().signal);
   await waitUntilVoter(deps, id);
 }
 

@@ -1,5 +1,5 @@
 import { openBackup, renumber, textLog } from '@lolraft/node/internal';
-import type { RaftHost } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type RaftHost } from '@lolraft/raft-core';
 import type { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions } from '../node/options.js';
 import { Groups } from './groups.js';
@@ -13,6 +13,7 @@ export function openGroups(
   openApp: OpenApp,
 ): Groups {
   const log = textLog(options.log);
+  host.useNodesGroup(DEFAULT_GROUP);
   return new Groups({
     host,
     replicas: new Replicas(host, folders.groups, openApp, log),

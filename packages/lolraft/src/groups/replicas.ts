@@ -2,16 +2,21 @@ import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import {
+  ClosedError,
   DEFAULT_GROUP,
   type GroupId,
   type HostedGroup,
   type NewGroupOptions,
   type RaftApp,
   type RaftHost,
+  systemClock,
 } from '@lolraft/raft-core';
+import { raceAbort, waitAtMost } from '@lolraft/raft-core/internal';
 import type { Log } from '@lolraft/node';
 
 const FOLDER_PREFIX = 'group-';
+/** Milliseconds for which the start of a node waits for its stored groups. */
+const START_WAIT = 5_000;
 
 interface Instance {
   readonly app: RaftApp;
@@ -36,6 +41,8 @@ export class Replicas {
   readonly #openApp: OpenApp;
   readonly #log: Log;
   readonly #instances = new Map<GroupId, Instance>();
+  /** The calls of the factory whose result no replica has taken yet, by folder. */
+  readonly #opening = new Map<string, { readonly id: GroupId; readonly instance: Promise<Instance> }>();
 
   constructor(host: RaftHost, directory: string, openApp: OpenApp, log: Log) {
     this.#host = host;
@@ -49,27 +56,31 @@ export class Replicas {
     return this.#host.listGroups().find((group) => group.id === id && group.state !== 'removing');
   }
 
-  /** Starts all stored replicas. One that cannot start is logged, and stays stopped. */
+  /** Starts all stored replicas. One that cannot start is logged, and stays stopped. A slow one starts later. */
   async startStored(): Promise<void> {
     const stored = this.#host.listGroups().filter(({ id, state }) => id !== DEFAULT_GROUP && state === 'stopped');
     const kept = new Set(stored.map(({ id, replica }) => folderName(id, replica)));
     for (const name of existsSync(this.#directory) ? await readdir(this.#directory) : [])
       if (name.startsWith(FOLDER_PREFIX) && !kept.has(name)) await this.#deleteFolder(name);
-    await Promise.all(
+    const started = Promise.all(
       stored.map(({ id, replica }) =>
-        this.#run(id, replica, (app) => this.#host.startGroup(id, { app })).catch((err: unknown) =>
+        this.#run(id, replica, undefined, (app) => this.#host.startGroup(id, { app })).catch((err: unknown) =>
           this.#log.error({ group: id, err }, 'the group cannot start on this node'),
         ),
       ),
     );
+    await waitAtMost(systemClock(), started, START_WAIT);
+    for (const { id } of this.#opening.values())
+      this.#log.warn({ group: id }, 'the function app has not returned yet, so the node starts without this group');
   }
 
   /** @throws {RaftError} or the error of the app's factory. */
-  async create(id: GroupId, options: Omit<NewGroupOptions, 'app'>): Promise<void> {
+  async create(id: GroupId, options: Omit<NewGroupOptions, 'app'>, signal: AbortSignal | undefined): Promise<void> {
     try {
-      await this.#run(id, options.replica, (app) => this.#host.createGroup(id, { ...options, app }));
+      await this.#run(id, options.replica, signal, (app) => this.#host.createGroup(id, { ...options, app }));
     } catch (error) {
-      if (this.find(id) === undefined) await this.#deleteFolder(folderName(id, options.replica));
+      const folder = folderName(id, options.replica);
+      if (this.find(id) === undefined && !this.#opening.has(folder)) await this.#deleteFolder(folder);
       throw error;
     }
   }
@@ -83,25 +94,50 @@ export class Replicas {
 
   /** Call it after the host has closed. */
   async close(): Promise<void> {
+    for (const { id, instance } of this.#opening.values())
+      instance
+        .then((late) => this.#closeInstance(id, late))
+        .catch((err: unknown) => this.#log.error({ group: id, err }, 'the function app failed'));
+    this.#opening.clear();
     await Promise.all([...this.#instances.keys()].map((id) => this.#close(id)));
   }
 
-  async #run(id: GroupId, replica: number | undefined, start: (app: RaftApp) => Promise<unknown>): Promise<void> {
-    const instance = await this.#openApp(id, path.join(this.#directory, folderName(id, replica)));
-    this.#instances.set(id, instance);
+  async #run(
+    id: GroupId,
+    replica: number | undefined,
+    signal: AbortSignal | undefined,
+    start: (app: RaftApp) => Promise<unknown>,
+  ): Promise<void> {
+    const instance = await this.#open(id, folderName(id, replica), signal);
     try {
       await start(instance.app);
+      this.#instances.set(id, instance);
     } catch (error) {
-      await this.#close(id);
+      await this.#closeInstance(id, instance);
       throw error;
     }
   }
 
-  /** A failed cleanup of one instance must not keep others open, or the folder of a removed replica. */
+  /** A call of the factory cannot be cancelled. After an abort, the next attempt waits for that same call. */
+  async #open(id: GroupId, folder: string, signal: AbortSignal | undefined): Promise<Instance> {
+    const opening = this.#opening.get(folder)?.instance ?? this.#openApp(id, path.join(this.#directory, folder));
+    this.#opening.set(folder, { id, instance: opening });
+    await raceAbort(Promise.allSettled([opening]), signal);
+    // Another caller has taken the instance, or `close` has.
+    if (this.#opening.get(folder)?.instance !== opening) throw new ClosedError(`group ${id}`);
+    this.#opening.delete(folder);
+    return await opening;
+  }
+
   async #close(id: GroupId): Promise<void> {
     const instance = this.#instances.get(id);
     this.#instances.delete(id);
-    await instance?.close().catch((err: unknown) => this.#log.error({ group: id, err }, 'onClose of the app failed'));
+    if (instance !== undefined) await this.#closeInstance(id, instance);
+  }
+
+  /** A failed cleanup of one instance must not keep others open, or the folder of a removed replica. */
+  async #closeInstance(id: GroupId, instance: Instance): Promise<void> {
+    await instance.close().catch((err: unknown) => this.#log.error({ group: id, err }, 'onClose of the app failed'));
   }
 
   #deleteFolder(name: string): Promise<void> {

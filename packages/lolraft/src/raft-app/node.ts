@@ -60,7 +60,8 @@ export class RaftAppNode<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends R
 
   /**
    * Creates a group, unless a node of the cluster has it or has removed it. A new group needs a response from every
-   * node. Its other members then create their replicas by themselves. It is safe to call on each node, at each start.
+   * node. Its other members then create their replicas by themselves, and the call resolves once it has a leader.
+   * Without `restore`, it is safe to call on each node, at each start.
    * @returns Whether this node has a replica now.
    * @throws {UnavailableError} that names the node which it has waited for.
    * @throws {RaftError} or the error of the function `app`.

@@ -27,8 +27,8 @@ describe('the restore of a group', () => {
     expect(await votersOf(n1, 'anna')).to.deep.equal(IDS);
 
     const renewed = await cluster.loseDisk('n1', options);
-    expect(await renewed.createGroup('anna', { restore })).to.equal(true);
-    expect(nodes.output).to.include('is not read: the group was restored before');
+    for (const node of [renewed, n2])
+      expect((await failure(node.createGroup('anna', { restore }))).code).to.equal('GROUP_EXISTS');
     await holds(renewed, 'anna', 'ab');
   });
 

@@ -1,9 +1,11 @@
 import { nodeId } from '@lolraft/raft-core';
 import { requestInit } from '@lolraft/raft-core/internal';
 import { Authority } from '@lolraft/raft-testkit/certificates';
+import { until } from '@lolraft/tool-process-kit';
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { WsClientTransport } from '../../src/index.js';
+import { Journal } from '../raft-app/support.js';
 import { freeMembers, testNodes } from '../support/cluster.js';
 import { append, GroupNodes, holds, IDS, type Trio, votersOf, votes } from './support.js';
 
@@ -31,6 +33,53 @@ describe('the groups of a secured cluster', () => {
       cluster.start(id, { groups: ['eu'], access, tls: { ...authority.issue(id), ca: authority.cert } }),
     );
     await moveAwayAndBack((await Promise.all(starts)) as Trio);
+  });
+
+  it('accept a returned node although they have missed its return, and let only main revoke', async () => {
+    const authority = new Authority('test');
+    const plain = await freeMembers(IDS);
+    nodes.members = Object.fromEntries(IDS.map((id) => [id, plain[id]!.replace('ws:', 'wss:')]));
+    const tls = Object.fromEntries(IDS.map((id) => [id, { ...authority.issue(id), ca: authority.cert }]));
+    const startNode = (id: string) => cluster.start(id, { groups: ['eu'], tls: tls[id]! });
+    const [n1, n2, n3] = (await Promise.all(IDS.map(startNode))) as Trio;
+    await append(n1, 'eu', 'a');
+    await votes(n3, 'eu');
+    await n3.leaveGroup('eu');
+    await append(n1, 'eu', 'b');
+    await holds(n2, 'eu', 'ab');
+    // The replica of n2 is the only one that knows of the removal, and not of the return.
+    await n1.client.group('eu').changeMembership([{ type: 'demote', id: nodeId('n2') }]);
+    await nodes.stop('n2');
+    await n3.joinGroup('eu');
+    await n1.leaveGroup('eu');
+    await append(n3, 'eu', 'c');
+    const { host } = (await startNode('n2')).raft;
+    const { lastIndex } = n3.raft.host.group('eu').status();
+    await until(() => host.group('eu').status().appliedIndex >= lastIndex, 'n2 follows the returned node');
+
+    await n1.client.changeMembership([{ type: 'remove', id: nodeId('n3') }]);
+    await until(() => host.revocation(nodeId('n3'), 0, 'client') !== undefined, 'it is revoked, though it is in eu');
+  });
+
+  it('let a group that is made by hand return to a host with its certificate', async () => {
+    const authority = new Authority('test');
+    const plain = await freeMembers(['n1', 'n2']);
+    nodes.members = Object.fromEntries(Object.entries(plain).map(([id, url]) => [id, url.replace('ws:', 'wss:')]));
+    const members = Object.entries(nodes.members).map(([id, address]) => ({ id, address }));
+    const startNode = (id: string) =>
+      cluster.start(id, { groups: undefined, tls: { ...authority.issue(id), ca: authority.cert } });
+    const [n1, n2] = (await Promise.all(['n1', 'n2'].map(startNode))) as Trio;
+    for (const { raft } of [n1, n2]) await raft.host.createGroup('eu', { initial: 'new', members, app: new Journal() });
+    const client = n1.client.group('eu');
+    await append(n1, 'eu', 'a');
+    await client.raiseClusterVersion(5);
+    await client.changeMembership([{ type: 'remove', id: nodeId('n2') }]);
+    await n2.raft.host.removeGroup('eu');
+    await n1.raft.host.stopGroup('eu');
+    await n1.raft.host.startGroup('eu', { app: new Journal() });
+    const { replica } = await client.addReplica(members[1]!);
+    await n2.raft.host.createGroup('eu', { initial: 'existing', replica, app: new Journal() });
+    await holds(n2, 'eu', 'a');
   });
 
   async function moveAwayAndBack([n1, , n3]: Trio): Promise<void> {

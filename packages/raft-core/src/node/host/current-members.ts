@@ -34,6 +34,7 @@ export class CurrentMembers {
     if (isHost === true) return true;
     let knowsMembers = false;
     for (const [group, { consensus }] of this.#groups) {
+      if (!this.#revocations.counts(group)) continue;
       const { state } = consensus;
       // A stopped replica learns of no removal. The host's own calls go on, to fail with the cause of the stop.
       if (state.stopped && node !== this.#self) continue;

@@ -666,6 +666,11 @@ export class RaftHost {
     this.#revocations.times = times;
   }
 
+  /** @internal The members of this group are the cluster's nodes. No other group accepts or revokes a certificate. */
+  useNodesGroup(group: GroupId): void {
+    this.#revocations.nodesGroup = group;
+  }
+
   /** @internal For the code that places groups on this host: these hosts count as members too. */
   useHosts(isHost: HostCheck): void {
     this.#members.isHost = isHost;

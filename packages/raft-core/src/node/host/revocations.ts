@@ -71,6 +71,8 @@ export class RemovalDates {
 export class Revocations {
   /** Replaces the removals of groups. If replicas move between hosts, leaving a group revokes nothing. */
   times: RemovalTimes | undefined;
+  /** If set, the members of this group are the nodes of the cluster, and only its removals count, in all groups. */
+  nodesGroup: GroupId | undefined;
   readonly #groups: Groups;
   readonly #fixedGroups: ReadonlySet<GroupId>;
 
@@ -78,6 +80,11 @@ export class Revocations {
   constructor(groups: Groups, fixedGroups: Iterable<GroupId>) {
     this.#groups = groups;
     this.#fixedGroups = new Set(fixedGroups);
+  }
+
+  /** Whether the members and removals of this group decide about certificates. */
+  counts(group: GroupId): boolean {
+    return this.nodesGroup === undefined || group === this.nodesGroup;
   }
 
   /** See `TransportHandlers.revocation`. */
@@ -94,6 +101,7 @@ export class Revocations {
         consensus: { state },
       },
     ] of this.#groups) {
+      if (!this.counts(id)) continue;
       const time = committedRemoval(state, node)?.time;
       const isMember = membersOf(state.configuration).some((member) => hostOfReplica(member.id) === node);
       if (!revokes(time, certificateDate)) {
@@ -111,10 +119,11 @@ export class Revocations {
     if (peer?.certificateDate === undefined) return false;
     const { node, certificateDate } = peer;
     if (this.times !== undefined) return revokes(this.times(node), certificateDate);
-    const state = this.#groups.get(group)?.consensus.state;
+    const deciding = this.nodesGroup ?? group;
+    const state = this.#groups.get(deciding)?.consensus.state;
     if (state === undefined) return false;
     if (!revokes(committedRemoval(state, node)?.time, certificateDate) || isLeaving(state, node)) return false;
-    return this.#fixedGroups.has(group) || !hasLaterReplica(state, node);
+    return this.#fixedGroups.has(deciding) || !hasLaterReplica(state, node);
   }
 
   /** The response to a message of an excluded peer, which may have missed its removal. */

@@ -70,4 +70,11 @@ export const RAFT_APP: readonly Mutant[] = [
     '|| !hasLaterReplica(state, node)',
     '|| hasLaterReplica.length > 0',
   ),
+  lolraft(
+    'groups-other-than-main-decide-about-certificates',
+    'only a removal from main revokes a certificate',
+    'groups/open-groups',
+    'host.useNodesGroup(DEFAULT_GROUP);',
+    'host.group(DEFAULT_GROUP);',
+  ),
 ];
