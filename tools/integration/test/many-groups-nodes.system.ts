@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
@@ -27,6 +28,13 @@ describe('raftctl changes a node in all groups of start', function () {
   const cluster = new LocalCluster<RaftAppNode<number, number, null>>();
   const node = (id: string) => cluster.nodes.get(id) ?? expect.fail(`${id} does not run`);
   let n4 = '';
+  let beforeReplica: (() => Promise<unknown>) | undefined;
+  const app = async () => {
+    const once = beforeReplica;
+    beforeReplica = undefined;
+    await once?.();
+    return counter();
+  };
 
   async function raftctl(...args: string[]) {
     const lines: string[] = [];
@@ -58,7 +66,7 @@ describe('raftctl changes a node in all groups of start', function () {
     const addresses = (await freePorts(4)).map((port) => `ws://127.0.0.1:${port}`);
     n4 = addresses.pop() ?? '';
     cluster.members = Object.fromEntries(addresses.map((address, i) => [`n${i + 1}`, address]));
-    const options = { cluster: 'tenants', app: counter, groups: [], timeout: 30_000 };
+    const options = { cluster: 'tenants', app, groups: [], timeout: 30_000 };
     for (const id of Object.keys(cluster.members)) cluster.adopt(await start({ ...cluster.options(id), ...options }));
     for (const [group, members] of Object.entries({ all: ['n1', 'n2', 'n3'], pair: ['n1', 'n2'], solo: ['n3'] })) {
       await node(members[0] ?? '').createGroup(group, { members });
@@ -76,14 +84,24 @@ describe('raftctl changes a node in all groups of start', function () {
     const { code, text: said } = await raftctl('remove', 'n3');
     expect(code).not.to.equal(0);
     expect(said).to.include('no other node has a running voter of group solo');
+    const file = cluster.path('members.json');
+    const applyWith = async (...ids: string[]) => {
+      writeFileSync(file, JSON.stringify({ members: ids.map((id) => ({ id, address: cluster.members[id] })) }));
+      return (await raftctl('apply', file, '--yes')).text;
+    };
+    expect(await applyWith('n1', 'n2')).to.include('no other node has a running voter of group solo');
+    expect(await applyWith('n1', 'n3')).to.include('which change all groups');
     expect(await hostsOf('main', 'all', 'solo')).to.deep.equal(['n1,n2,n3', 'n1,n2,n3', 'n3']);
   });
 
   it('replaces it wherever it is a member, with the data', async () => {
+    // The first replica that the command gives to n4 waits for a group that is created after the command has begun.
+    beforeReplica = () => node('n3').createGroup('late', { members: ['n3'] });
     const result = await raftctl('replace', 'n3', '--with', 'n4', '--address', n4);
     expect(result.code, result.text).to.equal(0);
     await cluster.stop('n3');
     expect(await hostsOf('main', 'all', 'pair', 'solo')).to.deep.equal(['n1,n2,n4', 'n1,n2,n4', 'n1,n2', 'n4']);
+    expect(await hostsOf('late')).to.deep.equal(['n4']);
     expect(await node('n1').group('solo').read(null)).to.equal(7);
     await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
   });
@@ -99,6 +117,7 @@ describe('raftctl changes a node in all groups of start', function () {
     await cluster.stop('n2');
     const result = await raftctl('remove', 'n2');
     expect(result.code, result.text).to.equal(0);
+    expect(result.text).to.include('n2 does not respond. A group that only n2 has is left out');
     expect(await hostsOf('main', 'all')).to.deep.equal(['n1,n4', 'n1,n4']);
   });
 });

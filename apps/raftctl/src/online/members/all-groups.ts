@@ -4,6 +4,7 @@
 // 1. A node leaves `main` last. After a failure it is still a node of the cluster, and the command can be repeated.
 // 2. Nothing is changed if the node that is to be removed has the only copy of a group.
 // 3. A successor joins `main` first, because only then does it run groups.
+// 4. The groups are listed again until none is left, because nodes may create groups meanwhile.
 import { GROUPS_SERVICE, groupsText } from '@lolraft/raft-client/internal';
 import {
   ConfigurationChangedError,
@@ -14,6 +15,7 @@ import {
   MethodNotFoundError,
   RaftError,
 } from '@lolraft/raft-core';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { findAllGroups } from '../find-groups.js';
@@ -35,13 +37,16 @@ function concernsAllGroups({ type }: MemberChange): boolean {
 export async function planOtherGroups(
   call: OnlineCall,
   changes: readonly MemberChange[],
+  warns = true,
 ): Promise<GroupChanges | undefined> {
   const { client, endpoints, namedGroup } = call;
   const ofNodes = changes.filter(concernsAllGroups);
   if (namedGroup !== undefined || ofNodes.length === 0) return undefined;
   const { running, stopped } = await findAllGroups(client, endpoints);
+  const [node] = running.get(DEFAULT_GROUP) ?? [];
+  if (node === undefined || !(await hasGroupsOption(call, node))) return undefined;
   running.delete(DEFAULT_GROUP);
-  if (running.size + stopped.size === 0 || !(await hasGroupsOption(call))) return undefined;
+  if (warns) await warnOfSilentNodes(call, ofNodes);
   const named = new Set<string>(ofNodes.map(({ id }) => id));
   const removed = new Set<string>(ofNodes.flatMap(({ type, id }) => (type === 'remove' ? id : [])));
   const stranded = [...stopped].flatMap(([group, nodes]) =>
@@ -63,10 +68,35 @@ export async function planOtherGroups(
   return plan;
 }
 
-async function hasGroupsOption({ client }: OnlineCall): Promise<boolean> {
+/** For a file of members, which says nothing of other groups. @throws {InvalidArgumentError} if it would change one. */
+export async function refuseOtherGroups(call: OnlineCall, changes: readonly MemberChange[]): Promise<void> {
+  const groups = [...((await planOtherGroups(call, changes))?.keys() ?? [])];
+  if (groups.length > 0)
+    throw new InvalidArgumentError(
+      `a node that this would remove or move is in ${groupsText(groups)}: ` +
+        'use "raftctl remove", "replace" or "move", which change all groups',
+    );
+}
+
+/** Only a node itself knows the groups of which it is the only member. */
+async function warnOfSilentNodes({ client, terminal }: OnlineCall, changes: readonly MemberChange[]): Promise<void> {
+  const { members } = (await client.status()).membership;
+  for (const { id, address } of members.filter((member) => changes.some((change) => change.id === member.id)))
+    try {
+      await client.status(address, { timeout: SURVEY_TIMEOUT_MS });
+    } catch (error) {
+      if (!(error instanceof RaftError)) throw error;
+      terminal.note(
+        `raftctl: ${id} does not respond. A group that only ${id} has is left out, and the cluster will not know it: ` +
+          `keep the data directory of ${id}, and do not start it again after a removal`,
+      );
+    }
+}
+
+async function hasGroupsOption({ client }: OnlineCall, node: string): Promise<boolean> {
   const { name, method } = GROUPS_SERVICE;
   try {
-    await client.call(name, method, new TextEncoder().encode(DEFAULT_GROUP), { idempotent: true });
+    await client.call(name, method, new TextEncoder().encode(DEFAULT_GROUP), { node, idempotent: true });
     return true;
   } catch (error) {
     if (error instanceof MethodNotFoundError) return false;
@@ -95,24 +125,32 @@ async function membershipOf(
  * @throws {RaftError}
  */
 export async function changeOtherGroups(
-  { client, terminal, json, namedTimeout }: OnlineCall,
-  plan: GroupChanges,
+  call: OnlineCall,
+  changes: readonly MemberChange[],
+  firstPlan: GroupChanges,
   { force, expected }: { readonly force: boolean; readonly expected: number | undefined },
 ): Promise<number | undefined> {
-  if (plan.size === 0) return expected;
+  const { client, terminal, json, namedTimeout } = call;
   const options = { force, ...(namedTimeout !== undefined && { timeout: namedTimeout }) };
   const { members, index } = (await client.status()).membership;
   if (expected !== undefined && expected !== index) throw new ConfigurationChangedError(expected, index);
-  const successors = new Map([...plan.values()].flat().flatMap((c) => (c.type === 'replace' ? [[c.by.id, c.by]] : [])));
-  for (const successor of successors.values())
-    if (!members.some(({ id }) => id === successor.id))
-      await client.changeMembership([{ type: 'add', ...successor, role: 'learner' }], options);
-  await forEachGroup(plan.keys(), async (group) => {
-    await client.group(group).changeMembership(plan.get(group) ?? [], options);
-  });
-  if (!json) terminal.note(`raftctl: done in ${groupsText([...plan.keys()])}`);
-  // A successor has changed the configuration of `main` since.
-  return successors.size === 0 ? expected : undefined;
+  let inMain = expected;
+  const done = new Set<string>();
+  for (let groups = [...firstPlan]; groups.length > 0; ) {
+    for (const change of done.size === 0 ? changes : [])
+      if (change.type === 'replace' && !members.some(({ id }) => id === change.by.id)) {
+        const added = await client.changeMembership([{ type: 'add', ...change.by, role: 'learner' }], options);
+        if (expected !== undefined) inMain = added.index;
+      }
+    const plan = new Map(groups);
+    await forEachGroup(plan.keys(), async (group) => {
+      await client.group(group).changeMembership(plan.get(group) ?? [], options);
+      done.add(group);
+    });
+    groups = [...((await planOtherGroups(call, changes, false)) ?? [])].filter(([group]) => !done.has(group));
+  }
+  if (!json && done.size > 0) terminal.note(`raftctl: done in ${groupsText([...done])}`);
+  return inMain;
 }
 
 /** Stops at the first failure, and names its group. */
@@ -126,7 +164,9 @@ async function forEachGroup(groups: Iterable<string>, step: (group: string) => P
         queue.length = 0;
         if (!(error instanceof RaftError)) throw error;
         const { code, outcome, retryable } = error;
-        const advice = 'Repair that group and repeat this command, or change only main with --group main';
+        const advice =
+          `See "raftctl status --group ${group}". If its majority is lost for good, run "raftctl recover" with that ` +
+          '--group. Then repeat this command';
         throw new RaftError(code, `in group ${group}: ${error.message}. ${advice}`, {
           outcome,
           retryable,

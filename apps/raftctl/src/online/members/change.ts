@@ -99,7 +99,7 @@ export async function makeChange(
     terminal.note(
       'raftctl: forced: not waiting for new voters to catch up, so the cluster may commit nothing until they have',
     );
-  const inMain = others === undefined ? expected : await changeOtherGroups(call, others, { force, expected });
+  const inMain = others === undefined ? expected : await changeOtherGroups(call, changes, others, { force, expected });
   const watching = new AbortController();
   const watch = call.json || !terminal.isWatched ? undefined : showProgress(call, changes, watching.signal);
   try {

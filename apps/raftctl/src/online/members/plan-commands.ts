@@ -9,6 +9,7 @@ import { type DeclaredMembership, parseDeclared } from '../../membership/declare
 import { changesTo, type Plan } from '../../membership/plan.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
 import { noteOneGroup } from '../one-group.js';
+import { refuseOtherGroups } from './all-groups.js';
 import { type ChangeFlags, makeChange } from './change.js';
 
 const HELP = `
@@ -73,7 +74,10 @@ async function makePlan(call: OnlineCall<PlanFlags>, file: string): Promise<Plan
     changes,
     steps: changes.length === 0 ? [] : stepsOf(current, changes),
     mayFail: { before: tolerance(current), after: tolerance(after) },
-    apply: () => makeChange(call, changes, base.index),
+    async apply() {
+      await refuseOtherGroups(call, changes);
+      return await makeChange(call, changes, base.index);
+    },
   };
 }
 
