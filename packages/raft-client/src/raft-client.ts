@@ -204,7 +204,7 @@ export class RaftClient implements AsyncDisposable {
         if (parent !== undefined) parent.#forget(this);
       },
     });
-    this.#calls = new Calls(checked, () => this.#sessions.openError ?? this.#search.lastError);
+    this.#calls = new Calls(checked, () => this.#sessions.openError ?? this.#search.lastError, parent !== undefined);
     const expired = (call: Call, error: RaftError): void => this.#sessions.expired(call, error);
     this.#leader = new LeaderCalls(checked, this.#search, expired);
     this.#longRunning = new LeaderCalls({ ...checked, maxInFlight: checked.maxWaiting }, this.#search, expired);
@@ -235,7 +235,8 @@ export class RaftClient implements AsyncDisposable {
 
   /**
    * The client of another group of the same cluster. It uses the connections and options of this client, but has its
-   * own session and limits. All callers share it, so it closes only with this client, and its own `close` does nothing.
+   * own session and limits. Once it is used, all callers share it. So it closes only with this client, and its own
+   * `close` does nothing.
    * @throws {InvalidArgumentError} if `id` is no valid id of a group.
    * @throws {ClosedError}
    */

@@ -1,4 +1,4 @@
-import { type ClientTransport, type RaftApp, RaftHost } from '@lolraft/raft-core';
+import { type ClientTransport, InvalidArgumentError, type RaftApp, RaftHost } from '@lolraft/raft-core';
 import { MemoryNetwork } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
@@ -123,6 +123,18 @@ describe('the clients of other groups', () => {
     expect(() => client.group('g2'))
       .to.throw()
       .with.property('code', 'CLOSED');
+  });
+
+  it('leave no timer after a local read', async () => {
+    const timers = () => process.getActiveResourcesInfo().filter((kind) => kind === 'Timeout').length;
+    await client.close();
+    await Promise.all(hosts.map((host) => host.close()));
+    const before = timers();
+    const refusing = { connect: () => Promise.reject(new InvalidArgumentError('no such address')) };
+    const other = new RaftClient({ transport: refusing, endpoints: ['mem:n1'] });
+    expect(await codeOf(other.group('g0').read(payload(''), { level: 'local' }))).to.equal('INVALID_ARGUMENT');
+    await other.close();
+    expect(timers()).to.be.at.most(before);
   });
 
   it('refuse an invalid id', () => {

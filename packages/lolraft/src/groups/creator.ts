@@ -9,11 +9,14 @@ import {
   RESTORE_GAP,
   type RestoreSource,
 } from '@lolraft/raft-core';
-import { REPLICA_IDS_SINCE } from '@lolraft/raft-core/internal';
+import { REPLICA_IDS_SINCE, Semaphore } from '@lolraft/raft-core/internal';
 import { type Decision, decide, recordOf } from './decide.js';
 import type { CreateGroupOptions } from './options.js';
 import type { Replicas } from './replicas.js';
 import { mainMembership, type Membership, reportOf, type Survey, survey, type SurveyDeps } from './survey.js';
+
+/** Sent all at once, the requests for many groups would time out at a busy node, and be repeated. */
+const CONCURRENT_SURVEYS = 16;
 
 /** Why a node is to get a replica. */
 export type Request =
@@ -39,6 +42,7 @@ interface CreatorDeps extends Omit<SurveyDeps, 'signal'> {
 /** Creates the replicas of new groups, and those that a node lacks, by the rules of `decide.ts`. */
 export class ReplicaCreator {
   readonly #deps: CreatorDeps;
+  readonly #surveys = new Semaphore(CONCURRENT_SURVEYS);
 
   constructor(deps: CreatorDeps) {
     this.#deps = deps;
@@ -58,7 +62,9 @@ export class ReplicaCreator {
     if (request.type !== 'message') attempts.set(id, description);
     try {
       const own = reportOf(host, id, attempts.get(id));
-      const found = await survey({ ...this.#deps, signal: surveySignal }, id, main, own);
+      const found = await this.#inTurn(surveySignal, () =>
+        survey({ ...this.#deps, signal: surveySignal }, id, main, own),
+      );
       const decision = decide(found, own);
       if (decision.type === 'wait') return decision;
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
@@ -81,6 +87,11 @@ export class ReplicaCreator {
   survey(id: GroupId, signal: AbortSignal): Promise<Survey> {
     const { host } = this.#deps;
     return survey({ ...this.#deps, signal }, id, mainMembership(host), reportOf(host, id, undefined));
+  }
+
+  async #inTurn(signal: AbortSignal, run: () => Promise<Survey>): Promise<Survey> {
+    const release = await this.#surveys.take(signal);
+    return await run().finally(release);
   }
 
   /** For a name that is used. */

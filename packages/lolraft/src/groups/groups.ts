@@ -83,7 +83,7 @@ export class Groups {
     });
     this.service = {
       ...reportService((id) => reportOf(host, id, this.#attempts.get(id))),
-      isStarting: () => this.#running === undefined || this.#starting.size > 0,
+      isStarting: () => this.#running === undefined || this.#starting.size > 0 || deps.replicas.isStarting,
     };
   }
 

@@ -51,6 +51,11 @@ export class Replicas {
     this.#log = log;
   }
 
+  /** Whether a stored group still waits for the function `app`. */
+  get isStarting(): boolean {
+    return [...this.#opening.values()].some(({ id }) => this.find(id) !== undefined);
+  }
+
   /** The replica of a group, whether or not it runs. */
   find(id: GroupId): HostedGroup | undefined {
     return this.#host.listGroups().find((group) => group.id === id && group.state !== 'removing');

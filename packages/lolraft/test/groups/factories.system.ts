@@ -38,6 +38,8 @@ describe('a function app that fails or hangs for one group', () => {
     await append(await cluster.start('n1', { groups: ['slow-stored'] }), 'slow-stored', 'a');
     const node = await cluster.restart('n1', { app });
     expect(nodes.output).to.match(/has not returned yet.*slow-stored/);
+    const early = await failure(node.group('slow-stored').read(new Uint8Array(), { timeout: 300 }));
+    expect(early.code).to.equal('DEADLINE_EXCEEDED');
     releases.shift()?.();
     await holds(node, 'slow-stored', 'a');
 

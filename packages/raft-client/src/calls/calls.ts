@@ -33,14 +33,19 @@ export class Calls implements CallTracker {
   readonly #options: CallsOptions;
   readonly #waitReason: () => RaftError | undefined;
   readonly #pending: TimerWheel<Call>;
+  readonly #mayStayOpen: boolean;
   #bytes = 0;
   /** The number of pending calls that the client made for itself. */
   #internalCount = 0;
   #lastNumber = 0;
   #closed = false;
 
-  /** @param waitReason returns the reason why unsent calls are waiting, if known. */
-  constructor(options: CallsOptions, waitReason: () => RaftError | undefined) {
+  /**
+   * @param waitReason returns the reason why unsent calls are waiting, if known.
+   * @param mayStayOpen `close` may never be called, so no timer may outlast the calls and keep the process alive.
+   */
+  constructor(options: CallsOptions, waitReason: () => RaftError | undefined, mayStayOpen = false) {
+    this.#mayStayOpen = mayStayOpen;
     this.#options = options;
     this.#waitReason = waitReason;
     this.#pending = new TimerWheel(options.clock, (call) => call.reject(this.#timeoutError(call)));
@@ -85,6 +90,7 @@ export class Calls implements CallTracker {
   settled(call: Call): void {
     this.#pending.remove(call, call.deadline, call.timerPosition);
     this.#bytes -= call.bytes;
+    if (this.#mayStayOpen && this.#pending.size === 0) this.#pending.stop();
   }
 
   /** Makes an internal call, which is exempt from the limits on pending calls. */
