@@ -27,8 +27,6 @@ export { HTTP_MEMBERS, httpMembersOf, leaderAccess, memberUrlsOf, type LeaderAcc
 /** @internal */
 export { environmentName } from '../settings/settings.js';
 /** @internal */
-export { pathOf } from '../settings/raw-settings.js';
-/** @internal */
 export { settingsOf } from '../settings/setting-list.js';
 /** @internal */
 export { MAX_RESTORE_INDEX, RESTORE_GAP, restoreSource } from '../backup/restore-source.js';

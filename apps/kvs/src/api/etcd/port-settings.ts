@@ -1,4 +1,4 @@
-import { choice, pathOf, type RawSettings, type Setting } from '@lolraft/cli/serve';
+import { choice, text, type RawSettings, type Setting } from '@lolraft/cli/serve';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
 /** The TLS settings of etcd's port, with the names and the meaning that they have in etcd. */
@@ -33,8 +33,8 @@ export const PORT_SETTINGS: readonly Setting<keyof PortSettings>[] = [
 
 /** @throws {InvalidArgumentError} also for a setting that would have no effect, since each protects the port. */
 export function portSettingsOf(input: RawSettings): PortSettings {
-  const [certFile, keyFile] = [pathOf(input, 'certFile'), pathOf(input, 'keyFile')];
-  const trustedCaFile = pathOf(input, 'trustedCaFile');
+  const [certFile, keyFile] = [text(input, 'certFile'), text(input, 'keyFile')];
+  const trustedCaFile = text(input, 'trustedCaFile');
   const clientCertAuth = choice(input, 'clientCertAuth', 'false', ['true', 'false']) === 'true';
   if ((certFile === undefined) !== (keyFile === undefined))
     throw new InvalidArgumentError('certFile and keyFile go together');
