@@ -5,7 +5,6 @@ import {
   type GroupId,
   InvalidArgumentError,
   type MemberOption,
-  type RaftHost,
   RESTORE_GAP,
   type RestoreSource,
 } from '@lolraft/raft-core';
@@ -13,7 +12,9 @@ import { REPLICA_IDS_SINCE, Semaphore } from '@lolraft/raft-core/internal';
 import { type Decision, decide, recordOf } from './decide.js';
 import type { CreateGroupOptions } from './options.js';
 import type { Replicas } from './replicas.js';
-import { mainMembership, type Membership, reportOf, type Survey, survey, type SurveyDeps } from './survey.js';
+import { type Reservation, reservationOf } from './reservations.js';
+import { mainMembership, type Membership, type ReportDeps, reportOf } from './report.js';
+import { type Survey, survey, type SurveyDeps } from './survey.js';
 
 /** Sent all at once, the requests for many groups would time out at a busy node, and be repeated. */
 const CONCURRENT_SURVEYS = 16;
@@ -30,11 +31,8 @@ export type Request =
 /** Whether this node has a replica, or why the attempt has to be repeated. */
 export type Attempt = boolean | { readonly reason: string };
 
-interface CreatorDeps extends Omit<SurveyDeps, 'signal'> {
-  readonly host: RaftHost;
+interface CreatorDeps extends Omit<SurveyDeps, 'signal'>, ReportDeps {
   readonly replicas: Replicas;
-  /** The running attempts of this node, by group: see `Report.attempt`. */
-  readonly attempts: Map<GroupId, string>;
   readonly openBackup: (id: GroupId, file: string, signal: AbortSignal) => Promise<RestoreSource>;
   readonly log: Log;
 }
@@ -50,7 +48,7 @@ export class ReplicaCreator {
 
   /** Only one attempt for a group may run at a time. @throws {RaftError} or the error of the app's factory. */
   async attempt(id: GroupId, request: Request, signal: AbortSignal): Promise<Attempt> {
-    const { host, replicas, attempts } = this.#deps;
+    const { host, replicas, attempts, reservations } = this.#deps;
     const { members, restore, surveySignal = signal } = request.type === 'call' ? request : {};
     if (replicas.find(id) !== undefined || host.removedReplica(id) !== undefined) {
       if (restore !== undefined) throw usedNameError(id, restore);
@@ -61,16 +59,22 @@ export class ReplicaCreator {
     const description = JSON.stringify([main.index, ids && [...ids].sort(), restore !== undefined]);
     if (request.type !== 'message') attempts.set(id, description);
     try {
-      const own = reportOf(host, id, attempts.get(id));
-      const found = await this.#inTurn(surveySignal, () =>
-        survey({ ...this.#deps, signal: surveySignal }, id, main, own),
-      );
+      const own = await reportOf(this.#deps, id);
+      const ask = (reservation?: Reservation): Promise<Survey> =>
+        this.#inTurn(surveySignal, () => survey({ ...this.#deps, signal: surveySignal }, id, main, own, reservation));
+      const found = await ask();
       const decision = decide(found, own);
       if (decision.type === 'wait') return decision;
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
       if (decision.type !== 'unused') return await this.#follow(id, request, decision, found, signal);
       const record = recordOf(initialMembersOf(main, ids));
       if (!record.some((member) => member.id === host.id) || !this.#mayBootstrap(id, request, main)) return false;
+      const reservation = reservationOf(id, host.storeId);
+      await reservations.add([reservation]);
+      const { incomplete } = await ask(reservation);
+      if (incomplete !== undefined) return { reason: incomplete };
+      // A node that has joined meanwhile may have copied the reservations before this one.
+      if (mainMembership(host).index !== main.index) return { reason: 'the members of main have changed' };
       await this.#bootstrap(
         id,
         record,
@@ -84,9 +88,9 @@ export class ReplicaCreator {
   }
 
   /** What the nodes know of a group now. */
-  survey(id: GroupId, signal: AbortSignal): Promise<Survey> {
-    const { host } = this.#deps;
-    return survey({ ...this.#deps, signal }, id, mainMembership(host), reportOf(host, id, undefined));
+  async survey(id: GroupId, signal: AbortSignal): Promise<Survey> {
+    const own = await reportOf(this.#deps, id);
+    return await survey({ ...this.#deps, signal }, id, mainMembership(this.#deps.host), own);
   }
 
   async #inTurn(signal: AbortSignal, run: () => Promise<Survey>): Promise<Survey> {
@@ -102,14 +106,15 @@ export class ReplicaCreator {
     { incomplete }: Survey,
     signal: AbortSignal,
   ): Promise<Attempt> {
-    const { replicas } = this.#deps;
+    const { replicas, log } = this.#deps;
     if (request.type === 'call' && request.restore !== undefined) throw usedNameError(id, request.restore);
     if (decision.type === 'member') {
       if (decision.record !== undefined) await this.#bootstrap(id, decision.record, undefined, signal);
       else await replicas.create(id, { initial: 'existing', replica: decision.replica }, signal);
       return true;
     }
-    if (decision.type === 'ended') await replicas.remove(id);
+    if (decision.type === 'gone')
+      log.warn({ group: id }, 'the nodes or disks that had this group have left. Its name stays used: choose another');
     // The host reports a peer's message only once, and that peer may be the one that has not responded.
     return request.type === 'message' && incomplete !== undefined ? { reason: incomplete } : false;
   }

@@ -2,24 +2,28 @@
  * What a node does about a group that it neither has nor has removed. A cluster must never get two groups of one name,
  * but no log lists the groups, and a node that has lost its disk has forgotten its own. So these rules hold:
  *
- * 1. A name is used once any node stores the group or has removed it. A used name is never bootstrapped.
+ * 1. A name is used if a node stores the group or has removed it, or if a store that has left the cluster has reserved
+ *    it. A used name is never bootstrapped.
  * 2. Only the reports of all members of `main` show that a name is unused.
  * 3. A node announces its attempt before it asks, and until the group is stored. Of two different attempts, at least
  *    one therefore sees the other, and waits. Equal attempts give equal groups.
  * 4. The group begins with a bootstrap record (rule 21), so a later disk never stands in for an initial member.
- * 5. A node that finds only removals records one too, so that they outlast the disks that first had them.
+ * 5. Before a store creates a group, all nodes durably hold its reservation of the name. While that store is in the
+ *    cluster, its own report says whether it has created the group, so a failed attempt leaves the name unused.
+ * 6. A node copies the reservations of all others, and its report counts only then. So they outlast each disk.
  */
 import type { MemberOption } from '@lolraft/raft-core';
 import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';
-import type { Membership, Report, Survey } from './survey.js';
+import type { Membership, Report } from './report.js';
+import type { Survey } from './survey.js';
 
 export type Decision =
   /** The group lists this node. `record` has its initial members if its log has not begun. */
   | { readonly type: 'member'; readonly replica: number; readonly record: readonly MemberOption[] | undefined }
-  /** The name is used, and no known configuration lists this node. */
-  | { readonly type: 'elsewhere' }
-  /** All nodes that had the group have removed it. */
-  | { readonly type: 'ended' }
+  /** A node stores the group or has removed it, and no known configuration lists this node. */
+  | { readonly type: 'used' }
+  /** Only stores that have left the cluster can have had the group. */
+  | { readonly type: 'gone' }
   | { readonly type: 'unused' }
   | { readonly type: 'wait'; readonly reason: string };
 
@@ -30,12 +34,19 @@ export function decide({ reports, incomplete }: Survey, own: Report): Decision {
     const record = membership.index === 0 && member.store === own.store ? recordOf(membership.members) : undefined;
     return { type: 'member', replica: numberOfReplica(member.id), record };
   }
-  if (reports.some(({ state }) => state === 'stored')) return { type: 'elsewhere' };
+  if (reports.some(({ state }) => state === 'stored')) return { type: 'used' };
   if (incomplete !== undefined) return { type: 'wait', reason: incomplete };
-  if (reports.some(({ state }) => state === 'removed')) return { type: 'ended' };
+  if (reports.some(({ state }) => state === 'removed')) return { type: 'used' };
+  if (isReservedByAbsent(reports)) return { type: 'gone' };
   const rival = reports.find(({ attempt }) => attempt !== undefined && attempt !== own.attempt);
   if (rival !== undefined) return { type: 'wait', reason: `${rival.node} is creating it with other options` };
   return { type: 'unused' };
+}
+
+/** Whether a store without a report has reserved the name, and so may have created the group. */
+export function isReservedByAbsent(reports: readonly Report[]): boolean {
+  const stores = new Set(reports.map(({ store }) => store));
+  return reports.some(({ reservedBy }) => reservedBy.some((store) => !stores.has(store)));
 }
 
 export function newestMembership(reports: readonly Report[]): Membership | undefined {

@@ -18,11 +18,16 @@ import {
 } from '@lolraft/raft-core';
 import { backoff, linkSignal, raceAbort } from '@lolraft/raft-core/internal';
 import { ReplicaCreator, type Request } from './creator.js';
+import { isReservedByAbsent } from './decide.js';
 import { join, leave, type MoveDeps } from './moves.js';
 import { checkGroupName } from './names.js';
 import { readChangeOptions, readCreateOptions } from './options.js';
 import type { Replicas } from './replicas.js';
-import { reportOf, reportService } from './survey.js';
+import { ReservationFetcher } from './reservation-fetcher.js';
+import type { Reservations } from './reservations.js';
+import { groupsService } from './service.js';
+import { type ReportDeps, reportOf } from './report.js';
+import { type Survey } from './survey.js';
 
 /** Default timeouts in milliseconds, as those of a client's calls and of its membership changes. */
 const CREATE_TIMEOUT = 10_000;
@@ -36,6 +41,7 @@ const WARNING_DELAY = 5_000;
 interface GroupsDeps {
   readonly host: RaftHost;
   readonly replicas: Replicas;
+  readonly reservations: Reservations;
   /** The option `groups`. */
   readonly named: readonly string[];
   /** The option `timeout`. */
@@ -49,6 +55,10 @@ interface Running {
   readonly creator: ReplicaCreator;
 }
 
+function isUnknown({ reports }: Survey): boolean {
+  return reports.every(({ state }) => state === 'unknown') && !isReservedByAbsent(reports);
+}
+
 /**
  * The operations of a node on its groups beside `main`. It runs one on a group at a time, repeats attempts, and ends
  * all of them when the node closes. Construct it before the host listens, because it reports a missing group only once.
@@ -58,7 +68,8 @@ export class Groups {
   readonly #deps: GroupsDeps;
   readonly #clock = systemClock();
   readonly #closing = new AbortController();
-  readonly #attempts = new Map<GroupId, string>();
+  readonly #fetcher: ReservationFetcher;
+  readonly #reportDeps: ReportDeps;
   /** The tail of each group's queue of operations. */
   readonly #queues = new Map<GroupId, Promise<unknown>>();
   /** The groups of the option whose first attempt has not ended. Clients wait for them. */
@@ -71,6 +82,8 @@ export class Groups {
   constructor(deps: GroupsDeps) {
     const { host, named } = deps;
     this.#deps = deps;
+    this.#fetcher = new ReservationFetcher({ ...deps, signal: this.#closing.signal });
+    this.#reportDeps = { ...deps, fetcher: this.#fetcher, attempts: new Map() };
     this.#starting = new Set(named.map(groupId));
     setMaxListeners(0, this.#closing.signal);
     host.events.on('state', ({ group, leader }) => {
@@ -82,7 +95,7 @@ export class Groups {
       if (this.#running !== undefined) void this.#createInBackground(group, 'message');
     });
     this.service = {
-      ...reportService((id) => reportOf(host, id, this.#attempts.get(id))),
+      ...groupsService(deps.reservations, (id) => reportOf(this.#reportDeps, id)),
       isStarting: () => this.#running === undefined || this.#starting.size > 0 || deps.replicas.isStarting,
     };
   }
@@ -93,7 +106,8 @@ export class Groups {
 
   /** Call it after the stored groups have started. It waits for no other node, because those may start later. */
   begin(client: RaftClient, initialMembers: readonly MemberOption[]): void {
-    const creator = new ReplicaCreator({ ...this.#deps, client, initialMembers, attempts: this.#attempts });
+    const creator = new ReplicaCreator({ ...this.#deps, ...this.#reportDeps, client, initialMembers });
+    this.#fetcher.begin(client);
     this.#running = { client, creator };
     for (const id of this.#starting) void this.#createInBackground(id, 'option');
     for (const id of this.#reported) void this.#createInBackground(id, 'message');
@@ -107,7 +121,7 @@ export class Groups {
   /** Call it after the host has closed. */
   async close(): Promise<void> {
     this.abort();
-    await Promise.all(this.#queues.values());
+    await Promise.all([...this.#queues.values(), this.#fetcher.ended()]);
     await this.#deps.replicas.close();
   }
 
@@ -161,8 +175,7 @@ export class Groups {
       this.#enqueue(id, signal, async ({ creator }) => {
         const isOwn = replicas.find(id) !== undefined || host.removedReplica(id) !== undefined;
         // A member may not have created its replica yet, and must not do so later.
-        if (!isOwn && (await creator.survey(id, signal)).reports.every(({ state }) => state === 'unknown'))
-          throw new GroupNotFoundError(id);
+        if (!isOwn && isUnknown(await creator.survey(id, signal))) throw new GroupNotFoundError(id);
         await replicas.remove(id);
       }),
     );

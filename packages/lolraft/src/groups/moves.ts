@@ -13,7 +13,7 @@ import {
 import { numberOfReplica } from '@lolraft/raft-core/internal';
 import { memberOn } from './decide.js';
 import type { Replicas } from './replicas.js';
-import type { Membership } from './survey.js';
+import type { Membership } from './report.js';
 
 /** Milliseconds between two checks whether a new replica votes. */
 const POLL_INTERVAL = 20;

@@ -16,3 +16,12 @@ export function checkGroupName(name: string): GroupId {
     throw new InvalidArgumentError(`the name of group ${id} has more than ${MAX_GROUP_NAME} characters`);
   return id;
 }
+
+/** The name of a group in the name of a file, for a file system that ignores case. */
+export function escapeName(id: string): string {
+  return id.replace(/[A-Z]/g, (letter) => `=${letter.toLowerCase()}`);
+}
+
+export function unescapeName(name: string): string {
+  return name.replace(/=([a-z])/g, (_, letter: string) => letter.toUpperCase());
+}

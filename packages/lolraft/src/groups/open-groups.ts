@@ -4,6 +4,7 @@ import type { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions } from '../node/options.js';
 import { Groups } from './groups.js';
 import { type OpenApp, Replicas } from './replicas.js';
+import { Reservations } from './reservations.js';
 
 /** Composes the groups of a node from the options of `start`. */
 export function openGroups(
@@ -17,6 +18,7 @@ export function openGroups(
   return new Groups({
     host,
     replicas: new Replicas(host, folders.groups, openApp, log),
+    reservations: new Reservations(folders.groups, host.storeId),
     named: options.groups ?? [],
     timeout: options.timeout,
     async openBackup(id, file, signal) {

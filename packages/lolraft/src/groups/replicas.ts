@@ -13,6 +13,7 @@ import {
 } from '@lolraft/raft-core';
 import { raceAbort, waitAtMost } from '@lolraft/raft-core/internal';
 import type { Log } from '@lolraft/node';
+import { escapeName } from './names.js';
 
 const FOLDER_PREFIX = 'group-';
 /** Milliseconds for which the start of a node waits for its stored groups. */
@@ -25,9 +26,9 @@ interface Instance {
 
 export type OpenApp = (group: string, folder: string) => Promise<Instance>;
 
-/** Has the replica's number, so that a returning one gets a new folder. A file system may ignore case. */
+/** Has the replica's number, so that a returning one gets a new folder. */
 function folderName(id: string, replica = 0): string {
-  return `${FOLDER_PREFIX}${id.replace(/[A-Z]/g, (letter) => `=${letter.toLowerCase()}`)}.${replica}`;
+  return `${FOLDER_PREFIX}${escapeName(id)}.${replica}`;
 }
 
 /**

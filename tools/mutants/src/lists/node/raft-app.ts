@@ -57,11 +57,19 @@ export const RAFT_APP: readonly Mutant[] = [
     ' && store !== undefined',
   ),
   lolraft(
-    'start-does-not-copy-the-removal-of-a-group',
+    'a-new-disk-does-not-copy-the-names-of-groups',
     'a removed group is never bootstrapped again',
-    'groups/creator',
-    "if (decision.type === 'ended') await replicas.remove(id);",
-    '',
+    'groups/reservation-fetcher',
+    'await reservations.add(page);',
+    'await reservations.add(page.slice(0, 0));',
+  ),
+  lolraft('start-reserves-a-name-only-on-its-own-node', ONCE, 'groups/creator', 'ask(reservation);', 'ask();'),
+  lolraft(
+    'start-ignores-the-reservation-of-a-node-that-has-left',
+    ONCE,
+    'groups/decide',
+    '!stores.has(store)',
+    "stores.has(store + '.')",
   ),
   mutantsOf('packages/raft-core/src/node/host')(
     'a-group-that-returns-revokes-the-certificate-of-its-host',

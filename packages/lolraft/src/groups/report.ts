@@ -1,0 +1,51 @@
+import { DEFAULT_GROUP, type GroupId, type MembershipStatus, type RaftHost } from '@lolraft/raft-core';
+import type { Reservations } from './reservations.js';
+
+export type Membership = Pick<MembershipStatus, 'index' | 'members'>;
+
+/** What one node knows of a group. It is sent as JSON. */
+export interface Report {
+  readonly node: string;
+  readonly store: string;
+  /** The index of the node's configuration of `main`. */
+  readonly mainIndex: number;
+  readonly state: 'unknown' | 'stored' | 'removed';
+  /** Absent unless the replica is loaded. A blank one has no members. */
+  readonly membership?: Membership | undefined;
+  /** Describes the bootstrap that the node is attempting. */
+  readonly attempt?: string | undefined;
+  /** The stores that have reserved the name. */
+  readonly reservedBy: readonly string[];
+  /** A node whose reservations this one has yet to copy. */
+  readonly lacksNamesOf?: string | undefined;
+}
+
+export function mainMembership(host: RaftHost): MembershipStatus {
+  return host.group(DEFAULT_GROUP).status().membership;
+}
+
+export interface ReportDeps {
+  readonly host: RaftHost;
+  readonly reservations: Reservations;
+  readonly fetcher: { readonly missing: string | undefined };
+  /** The running attempts of this node, by group: see `Report.attempt`. */
+  readonly attempts: Map<GroupId, string>;
+}
+
+export async function reportOf({ host, reservations, fetcher, attempts }: ReportDeps, id: GroupId): Promise<Report> {
+  const lacksNamesOf = fetcher.missing;
+  const reservedBy = await reservations.storesOf(id);
+  const isRemoved = host.removedReplica(id) !== undefined;
+  const isStored = host.listGroups().some((group) => group.id === id);
+  const membership = host.groups.get(id)?.status().membership;
+  return {
+    node: host.id,
+    store: host.storeId,
+    mainIndex: mainMembership(host).index,
+    state: isRemoved ? 'removed' : isStored ? 'stored' : 'unknown',
+    membership: membership && { index: membership.index, members: membership.members },
+    attempt: attempts.get(id),
+    reservedBy,
+    lacksNamesOf,
+  };
+}

@@ -1,0 +1,86 @@
+import type { Log } from '@lolraft/node';
+import type { RaftClient } from '@lolraft/raft-client';
+import { DEFAULT_GROUP, RaftError, type RaftHost, systemClock, waitFor } from '@lolraft/raft-core';
+import { backoff } from '@lolraft/raft-core/internal';
+import type { Reservations } from './reservations.js';
+import { fetchReservations } from './service.js';
+
+/** Milliseconds between two requests to a node that does not respond. */
+const RETRY = { min: 20, max: 1_000 };
+
+interface FetcherDeps {
+  readonly host: RaftHost;
+  readonly reservations: Reservations;
+  readonly log: Log;
+  readonly signal: AbortSignal;
+}
+
+/**
+ * Copies the reservations of each other node, once in a process, so that a new node or disk has those from before it
+ * joined (rule 6 of `decide.ts`). All later ones are sent to it.
+ */
+export class ReservationFetcher {
+  readonly #deps: FetcherDeps;
+  /** The stores whose reservations this node has. */
+  readonly #fetched = new Set<string>();
+  readonly #running = new Map<string, Promise<void>>();
+
+  constructor(deps: FetcherDeps) {
+    this.#deps = deps;
+  }
+
+  /** A node of the cluster whose reservations this one lacks. */
+  get missing(): string | undefined {
+    return this.#sources()[0]?.id;
+  }
+
+  begin(client: Pick<RaftClient, 'call'>): void {
+    const fetchMissing = (): void => {
+      for (const { store } of this.#sources())
+        if (!this.#running.has(store))
+          this.#running.set(
+            store,
+            this.#fetchFrom(client, store).finally(() => this.#running.delete(store)),
+          );
+    };
+    this.#deps.host.events.on('configuration', ({ group }) => {
+      if (group === DEFAULT_GROUP) fetchMissing();
+    });
+    fetchMissing();
+  }
+
+  /** Call it after the signal has fired. */
+  async ended(): Promise<void> {
+    await Promise.all(this.#running.values());
+  }
+
+  /** There are none until `main` binds this store, because older configurations list nodes that have left. */
+  #sources(): { readonly id: string; readonly address: string; readonly store: string }[] {
+    const { host } = this.#deps;
+    const members = host.groups.get(DEFAULT_GROUP)?.status().membership.members ?? [];
+    if (!members.some(({ store }) => store === host.storeId)) return [];
+    return members.flatMap(({ id, address, store }) =>
+      store === undefined || store === host.storeId || this.#fetched.has(store) ? [] : { id, address, store },
+    );
+  }
+
+  async #fetchFrom(client: Pick<RaftClient, 'call'>, store: string): Promise<void> {
+    const { reservations, log, signal } = this.#deps;
+    let hasLogged = false;
+    for (let failures = 1; !signal.aborted; failures++) {
+      const source = this.#sources().find((each) => each.store === store);
+      if (source === undefined) return;
+      try {
+        for await (const page of fetchReservations(client, source.address, signal)) await reservations.add(page);
+        this.#fetched.add(store);
+      } catch (err) {
+        // A node that does not respond is usual, and `createGroup` names it.
+        if (!(err instanceof RaftError) && !hasLogged) {
+          hasLogged = true;
+          log.error({ peer: source.id, err }, 'the names of groups cannot be copied, and this node keeps trying');
+        }
+        await waitFor(systemClock(), backoff(RETRY, failures, Math.random), signal);
+      }
+    }
+  }
+}

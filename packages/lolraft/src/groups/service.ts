@@ -1,0 +1,67 @@
+// The calls by which the nodes of a cluster learn from each other which names of groups are used.
+import type { RaftClient } from '@lolraft/raft-client';
+import { GROUPS_SERVICE } from '@lolraft/raft-client/internal';
+import { type GroupId, groupId, type MountedService } from '@lolraft/raft-core';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { parseReservation, type Reservation, type Reservations } from './reservations.js';
+import type { Report } from './report.js';
+
+const { name: SERVICE, method: REPORT } = GROUPS_SERVICE;
+const RESERVE = 'Reserve';
+const LIST = 'ListReservations';
+/** Above the length of each valid request, so that a longer one is refused without being quoted in full. */
+const MAX_REQUEST_BYTES = 160;
+/** Reservations in one response. */
+const PAGE_SIZE = 1_000;
+
+type Client = Pick<RaftClient, 'call'>;
+
+export function groupsService(reservations: Reservations, report: (id: GroupId) => Promise<Report>): MountedService {
+  const method = (role: 'read' | 'write', respond: (request: string) => Promise<unknown>) =>
+    ({
+      kind: 'unary',
+      role,
+      async handle(request: Uint8Array): Promise<Uint8Array> {
+        const response = await respond(new TextDecoder().decode(request.subarray(0, MAX_REQUEST_BYTES)));
+        return new TextEncoder().encode(JSON.stringify(response));
+      },
+    }) as const;
+  const methods = {
+    [REPORT]: method('read', async (name) => await report(groupId(name))),
+    [RESERVE]: method('write', async (reservation) => {
+      await reservations.add([reservation]);
+      return await report(parseReservation(reservation).id);
+    }),
+    [LIST]: method('read', (last) => reservations.listAfter(last, PAGE_SIZE)),
+  };
+  return { name: SERVICE, methods };
+}
+
+/** @param reservation The node stores it before it reports. @throws {RaftError} */
+export function fetchReport(
+  client: Client,
+  address: string,
+  { id, reservation }: { readonly id: GroupId; readonly reservation?: Reservation | undefined },
+  signal: AbortSignal,
+): Promise<Report> {
+  return call<Report>(client, address, reservation === undefined ? REPORT : RESERVE, reservation ?? id, signal);
+}
+
+/** All reservations of a node. @throws {RaftError} */
+export async function* fetchReservations(
+  client: Client,
+  address: string,
+  signal: AbortSignal,
+): AsyncGenerator<Reservation[]> {
+  for (let last: Reservation | undefined = ''; last !== undefined; ) {
+    const page: Reservation[] = await call(client, address, LIST, last, signal);
+    yield page;
+    last = page[PAGE_SIZE - 1];
+  }
+}
+
+async function call<T>(client: Client, node: string, method: string, request: string, signal: AbortSignal): Promise<T> {
+  const options = { node, timeout: SURVEY_TIMEOUT_MS, idempotent: true, signal };
+  const response = await client.call(SERVICE, method, new TextEncoder().encode(request), options);
+  return JSON.parse(new TextDecoder().decode(response)) as T;
+}
