@@ -7,7 +7,7 @@ import {
   nodeId,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { eraOf } from '@lolraft/raft-core/internal';
+import { eraOf, hostOfReplica } from '@lolraft/raft-core/internal';
 import { isRemoteFailure } from '../calls/remote-failure.js';
 import type { RaftClient } from '../raft-client.js';
 import { findHosts, type HostSearch, INSPECT_TIMEOUT } from './find-hosts.js';
@@ -88,9 +88,9 @@ export async function planGroupRecoveries(
     };
   });
   const configurations = groups.map(({ newest }) => newest.configuration);
-  const members = configurations.flatMap(membersOf).map(({ id }) => id);
+  const members = configurations.flatMap(membersOf).map(({ id }) => hostOfReplica(id));
   const unknown = ids.filter(
-    (id) => !members.includes(id) && !configurations.some((each) => each.removed?.includes(id)),
+    (id) => !members.includes(id) && !configurations.some((each) => each.removed?.map(hostOfReplica).includes(id)),
   );
   if (unknown.length > 0) refuseRecovery(`the cluster has no member ${unknown.join(', ')}`);
   checkDeclared(hosts, members, lost);
@@ -136,12 +136,13 @@ function planGroup(
     refuseRecovery(
       `${id} responds, but has no working replica of group ${group}: repair it, or stop it and declare it lost too`,
     );
+  const isLost = ({ id }: Member): boolean => lost.includes(hostOfReplica(id));
   return {
     newest,
     keepsMembers,
-    others: members.filter(({ id }) => !lost.includes(id)).map(survivorOf),
+    others: members.filter((member) => !isLost(member)).map(survivorOf),
     removed: members
-      .filter(({ id }) => lost.includes(id))
+      .filter(isLost)
       .map((member) => ({ ...member, isVoter: member.promoting === true || !configuration.learners.includes(member) })),
   };
 }
