@@ -6,7 +6,7 @@ import { run } from '@lolraft/raftctl';
 import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { jsonCodec, type RaftAppNode, start, type StoredSnapshot, typedApp } from 'lolraft';
-import { after, before, describe, it } from 'mocha';
+import { after, afterEach, before, beforeEach, describe, it } from 'mocha';
 
 function counter() {
   let total = 0;
@@ -23,10 +23,37 @@ function counter() {
   );
 }
 
+const cluster = new LocalCluster<RaftAppNode<number, number, null>>();
+const node = (id: string) => cluster.nodes.get(id) ?? expect.fail(`${id} does not run`);
+
+async function raftctl(...args: string[]) {
+  const lines: string[] = [];
+  const add = (line: string) => void lines.push(line);
+  const terminal = {
+    isWatched: false,
+    canAsk: false,
+    drained: () => Promise.resolve(),
+    print: add,
+    note: add,
+    progress: () => undefined,
+    ask: () => Promise.resolve(''),
+  };
+  const code = await run([...args, '--endpoints', cluster.members['n1'] ?? ''], { terminal, connect: connectionOf });
+  return { code, text: lines.join('\n') };
+}
+
+async function hostsOf(...groups: string[]) {
+  const statuses = await Promise.all(groups.map((group) => node('n1').client.group(group).status()));
+  return statuses.map(({ membership }) =>
+    membership.members
+      .map(({ id, role }) => (role === 'voter' ? hostOfReplica(id) : `(${id})`))
+      .sort()
+      .join(),
+  );
+}
+
 describe('raftctl changes a node in all groups of start', function () {
   this.timeout(60_000);
-  const cluster = new LocalCluster<RaftAppNode<number, number, null>>();
-  const node = (id: string) => cluster.nodes.get(id) ?? expect.fail(`${id} does not run`);
   let n4 = '';
   let beforeReplica: (() => Promise<unknown>) | undefined;
   const app = async () => {
@@ -35,32 +62,6 @@ describe('raftctl changes a node in all groups of start', function () {
     await once?.();
     return counter();
   };
-
-  async function raftctl(...args: string[]) {
-    const lines: string[] = [];
-    const add = (line: string) => void lines.push(line);
-    const terminal = {
-      isWatched: false,
-      canAsk: false,
-      drained: () => Promise.resolve(),
-      print: add,
-      note: add,
-      progress: () => undefined,
-      ask: () => Promise.resolve(''),
-    };
-    const code = await run([...args, '--endpoints', cluster.members['n1'] ?? ''], { terminal, connect: connectionOf });
-    return { code, text: lines.join('\n') };
-  }
-
-  async function hostsOf(...groups: string[]) {
-    const statuses = await Promise.all(groups.map((group) => node('n1').client.group(group).status()));
-    return statuses.map(({ membership }) =>
-      membership.members
-        .map(({ id, role }) => (role === 'voter' ? hostOfReplica(id) : `(${id})`))
-        .sort()
-        .join(),
-    );
-  }
 
   before(async () => {
     const addresses = (await freePorts(4)).map((port) => `ws://127.0.0.1:${port}`);
@@ -82,7 +83,7 @@ describe('raftctl changes a node in all groups of start', function () {
 
   it('refuses to remove the node that has the only copy of a group, and changes nothing', async () => {
     const { code, text: said } = await raftctl('remove', 'n3');
-    expect(code).not.to.equal(0);
+    expect(code).to.equal(1);
     expect(said).to.include('no other node has a running voter of group solo');
     const file = cluster.path('members.json');
     const applyWith = async (...ids: string[]) => {
@@ -117,7 +118,112 @@ describe('raftctl changes a node in all groups of start', function () {
     await cluster.stop('n2');
     const result = await raftctl('remove', 'n2');
     expect(result.code, result.text).to.equal(0);
-    expect(result.text).to.include('n2 does not respond. A group that only n2 has is left out');
+    expect(result.text).to.include('n2 does not respond. A group that only n2 has is left out, and is lost');
     expect(await hostsOf('main', 'all')).to.deep.equal(['n1,n4', 'n1,n4']);
+  });
+});
+
+describe('raftctl and the groups of a node that is down', function () {
+  this.timeout(60_000);
+  const options = { cluster: 'tenants', app: counter, groups: [], timeout: 30_000 };
+  let spare = '';
+
+  /** Each group gets the total 7, and its last member a replica with a number, such as `n2.1`. */
+  async function createGroups(groups: Record<string, string[]>) {
+    for (const [group, members] of Object.entries(groups)) {
+      await node('n1').createGroup(group, { members });
+      await node('n1').group(group).write(7);
+      await node(members.at(-1) ?? '').leaveGroup(group);
+      await node(members.at(-1) ?? '').joinGroup(group);
+    }
+  }
+
+  async function startSuccessor() {
+    const members = { ...cluster.members, n4: spare };
+    cluster.adopt(await start({ ...cluster.options('n4'), ...options, members, join: true }));
+  }
+
+  const replace = (...flags: string[]) => raftctl('replace', 'n2', '--with', 'n4', '--address', spare, ...flags);
+
+  beforeEach(async () => {
+    const addresses = (await freePorts(4)).map((port) => `ws://127.0.0.1:${port}`);
+    spare = addresses.pop() ?? '';
+    cluster.members = Object.fromEntries(addresses.map((address, i) => [`n${i + 1}`, address]));
+    for (const id of Object.keys(cluster.members)) cluster.adopt(await start({ ...cluster.options(id), ...options }));
+  });
+  afterEach(() => cluster[Symbol.asyncDispose]());
+
+  for (const { title, members, flags, needsJoin } of [
+    { title: 'that has kept it', members: ['n2', 'n1'], flags: ['--keep-members'], needsJoin: false },
+    { title: 'that has removed it', members: ['n2', 'n1'], flags: [], needsJoin: true },
+    {
+      title: 'that cannot keep its numbered replica',
+      members: ['n1', 'n2'],
+      flags: ['--keep-members'],
+      needsJoin: true,
+    },
+  ])
+    it(`replaces it in a group of two, by the steps of a recovery ${title}`, async () => {
+      await createGroups({ pair: members });
+      await cluster.stop('n2');
+      await startSuccessor();
+      const survivor = () => node('n1').client.group('pair').status(cluster.members['n1']);
+      await until(async () => (await survivor()).role !== 'leader', 'n1 does not lead');
+      const failed = await replace('--timeout', '2000');
+      expect(failed.code, failed.text).to.equal(1);
+      expect(failed.text).to.include('"raftctl recover --group pair --keep-members --host ID"');
+      const recovered = await raftctl('recover', '--group', 'pair', '--host', 'n2', '--yes-i-know', ...flags);
+      expect(recovered.code, recovered.text).to.equal(0);
+      expect(recovered.text).to.include('repeat "raftctl replace" or "raftctl remove"').and.not.include('raftctl add');
+      expect(recovered.text.includes('call joinGroup for group pair'), recovered.text).to.equal(needsJoin);
+      const replaced = await replace();
+      expect(replaced.code, replaced.text).to.equal(0);
+      if (needsJoin) await node('n4').joinGroup('pair');
+      expect(await hostsOf('main', 'pair')).to.deep.equal(['n1,n3,n4', 'n1,n4']);
+      await node('n1').leaveGroup('pair');
+      expect(await node('n4').group('pair').read(null)).to.equal(7);
+    });
+
+  it('gives a group of two back to it after the loss of its disk, and a recovery', async () => {
+    await createGroups({ pair: ['n2', 'n1'] });
+    await cluster.stop('n2');
+    const empty = { folder: cluster.path('new-disk'), bootstrap: 'manual' } as const;
+    cluster.adopt(await start({ ...cluster.options('n2'), ...options, ...empty }));
+    const recovered = await raftctl('recover', '--group', 'pair', '--host', 'n2', '--keep-members', '--yes-i-know');
+    expect(recovered.code, recovered.text).to.equal(0);
+    await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
+    expect(await hostsOf('main', 'pair')).to.deep.equal(['n1,n2,n3', 'n1,n2']);
+    await node('n1').leaveGroup('pair');
+    expect(await node('n2').group('pair').read(null)).to.equal(7);
+  });
+
+  it('moves it in all its groups', async () => {
+    await createGroups({ first: ['n2', 'n1', 'n3'], returned: ['n1', 'n3', 'n2'], without: ['n1', 'n3'] });
+    // A running node would report its new address by itself.
+    await cluster.stop('n2');
+    const moved = await raftctl('move', 'n2', spare);
+    expect(moved.code, moved.text).to.equal(0);
+    for (const group of ['main', 'first', 'returned']) {
+      const { members } = (await node('n1').client.group(group).status()).membership;
+      expect(members.find(({ id }) => hostOfReplica(id) === 'n2')?.address, group).to.equal(spare);
+    }
+    cluster.adopt(await start({ ...cluster.options('n2'), ...options, address: spare }));
+    await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
+    // Now each write needs n2.
+    await cluster.stop('n3');
+    for (const group of ['first', 'returned'])
+      expect(await node('n1').group(group).write(1), group).to.include({ value: 8 });
+  });
+
+  it('advises first to start it, if a group needs it for a move', async () => {
+    await createGroups({ pair: ['n1', 'n2'] });
+    await cluster.stop('n2');
+    const { code, text: said } = await raftctl('move', 'n2', spare, '--timeout', '3000');
+    expect(code, said).to.equal(1);
+    expect(said).to.match(/in group pair: .*Start its stopped nodes.*Only if .* lost for good, run "raftctl recover/s);
+    cluster.adopt(await start({ ...cluster.options('n2'), ...options, address: spare }));
+    const moved = await raftctl('move', 'n2', spare);
+    expect(moved.code, moved.text).to.equal(0);
+    expect(await node('n1').group('pair').write(1)).to.include({ value: 8 });
   });
 });

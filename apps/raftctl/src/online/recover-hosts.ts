@@ -3,14 +3,17 @@ import {
   checkArchivedWrites,
   fetchArchivedWrites,
   type GroupRecovery,
+  groupsText,
   planGroupRecoveries,
   recoverGroup,
   recoversGroups,
 } from '@lolraft/raft-client/internal';
 import { DEFAULT_GROUP, InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { RecoveredGroup } from '@lolraft/sharding';
 import type { OnlineCall } from '../command.js';
 import { confirmDataLoss } from '../offline/confirm-data-loss.js';
+import { hasGroupsOption } from './members/all-groups.js';
 import { lossTable, recoverShards } from './shards/recover-shards.js';
 
 const OFFLINE_FLAGS = ['into', 'members', 'snapshots', 'newSnapshots', 'damaged', 'archive'] as const;
@@ -37,6 +40,13 @@ const warning = (hosts: readonly string[]): string[] => [
 const KEPT_CERTIFICATES =
   '!! Their certificates stay valid: whoever has such a key can join, and read and write all data.';
 
+const START_KEPT = 'Take a new backup. Start each lost member with an empty directory: it returns by itself.';
+const START_REMOVED =
+  'Take a new backup. Start each lost member with an empty directory, with TLS also with a new certificate. Then:';
+const STILL_NODES =
+  'Take a new backup. For each lost node that is still a member of main, run or repeat "raftctl replace" or ' +
+  '"raftctl remove", or start it with an empty directory.';
+
 /** Prompts for confirmation, then recovers the groups of a running cluster that have lost their majority. */
 export async function recoverHosts(call: OnlineCall<RecoverFlags>): Promise<number> {
   const { options, terminal, client, endpoints, namedGroup, namedTimeout = TIMEOUT } = call;
@@ -58,17 +68,19 @@ export async function recoverHosts(call: OnlineCall<RecoverFlags>): Promise<numb
   // A host may have returned while the prompt was open.
   if (options.yesIKnow !== true && JSON.stringify((await plan()).map(resultOf)) !== JSON.stringify(recovered))
     throw new UnavailableError('the cluster has changed meanwhile: run the command again', 'not_applied');
+  const ofStart = await groupsOfStart(call, groups);
   for (const group of groups) await recoverGroup(client, group, namedTimeout);
-  const next = keepsMembers ? [] : groups.flatMap(addCommands);
+  const rest = groups.filter((group) => !ofStart.includes(group));
+  const next = keepsMembers ? [] : rest.flatMap(addCommands);
+  // A recovery never keeps a member with a replica number.
+  const toJoin = ofStart.filter(({ removed }) => removed.some(({ id }) => !keepsMembers || id !== hostOfReplica(id)));
   call.show(
     () => [
       lossTable(recovered),
       'Move the directories of the lost members away before their machines start: together they would take writes.',
-      keepsMembers
-        ? 'Take a new backup. Start each lost member with an empty directory: it returns by itself.'
-        : 'Take a new backup. Start each lost member with an empty directory, with TLS also with a new ' +
-          'certificate. Then:',
+      rest.length === 0 ? STILL_NODES : keepsMembers ? START_KEPT : START_REMOVED,
       ...next.map((command) => `  ${command}`),
+      ...(toJoin.length === 0 ? [] : [joinStep(toJoin)]),
     ],
     () => ({ recovered, next }),
   );
@@ -80,6 +92,18 @@ async function checkArchive(call: OnlineCall<RecoverFlags>, groups: readonly Gro
   const archived = await fetchArchivedWrites(call.client, [...hosts], call.namedTimeout);
   const check = { survivors: groups.map(({ newest }) => newest), dropArchived: call.options.dropArchived };
   for (const text of checkArchivedWrites(archived, check)) call.terminal.note(`!! ${text}`);
+}
+
+/** The groups other than `main` on nodes of `start`. A node enters those by `joinGroup`, not by `raftctl add`. */
+async function groupsOfStart({ client }: OnlineCall, groups: readonly GroupRecovery[]): Promise<GroupRecovery[]> {
+  const others = groups.filter(({ newest }) => newest.group !== DEFAULT_GROUP);
+  const first = others[0]?.newest;
+  return first !== undefined && (await hasGroupsOption(client.group(first.group), first.host.address)) ? others : [];
+}
+
+function joinStep(groups: readonly GroupRecovery[]): string {
+  const names = groupsText(groups.map(({ newest }) => newest.group));
+  return `Then call joinGroup for ${names} on each node that is to take the place of a lost member.`;
 }
 
 function resultOf({ newest: { group, host, lastIndex } }: GroupRecovery): RecoveredGroup {

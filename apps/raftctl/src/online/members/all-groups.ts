@@ -5,6 +5,7 @@
 // 2. Nothing is changed if the node that is to be removed has the only copy of a group.
 // 3. A successor joins `main` first, because only then does it run groups.
 // 4. The groups are listed again until none is left, because nodes may create groups meanwhile.
+import type { RaftClient } from '@lolraft/raft-client';
 import { GROUPS_SERVICE, groupsText } from '@lolraft/raft-client/internal';
 import {
   ConfigurationChangedError,
@@ -44,7 +45,7 @@ export async function planOtherGroups(
   if (namedGroup !== undefined || ofNodes.length === 0) return undefined;
   const { running, stopped } = await findAllGroups(client, endpoints);
   const [node] = running.get(DEFAULT_GROUP) ?? [];
-  if (node === undefined || !(await hasGroupsOption(call, node))) return undefined;
+  if (node === undefined || !(await hasGroupsOption(client, node))) return undefined;
   running.delete(DEFAULT_GROUP);
   if (warns) await warnOfSilentNodes(call, ofNodes);
   const named = new Set<string>(ofNodes.map(({ id }) => id));
@@ -61,7 +62,8 @@ export async function planOtherGroups(
     if (members.every(({ id, role }) => role === 'learner' || removed.has(hostOfReplica(id)))) stranded.push(group);
   });
   if (stranded.length > 0)
-    throw new InvalidArgumentError(
+    throw new RaftError(
+      'QUORUM_AT_RISK',
       `no other node has a running voter of ${groupsText(stranded)}, so nothing was changed: ` +
         'first call joinGroup on another node, or end the group by removeGroup',
     );
@@ -87,13 +89,13 @@ async function warnOfSilentNodes({ client, terminal }: OnlineCall, changes: read
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
       terminal.note(
-        `raftctl: ${id} does not respond. A group that only ${id} has is left out, and the cluster will not know it: ` +
-          `keep the data directory of ${id}, and do not start it again after a removal`,
+        `raftctl: ${id} does not respond. A group that only ${id} has is left out, and is lost if ${id} is removed ` +
+          `or replaced: keep the data directory of ${id}, and do not start it again after a removal`,
       );
     }
 }
 
-async function hasGroupsOption({ client }: OnlineCall, node: string): Promise<boolean> {
+export async function hasGroupsOption(client: RaftClient, node: string): Promise<boolean> {
   const { name, method } = GROUPS_SERVICE;
   try {
     await client.call(name, method, new TextEncoder().encode(DEFAULT_GROUP), { node, idempotent: true });
@@ -134,14 +136,15 @@ export async function changeOtherGroups(
   const options = { force, ...(namedTimeout !== undefined && { timeout: namedTimeout }) };
   const { members, index } = (await client.status()).membership;
   if (expected !== undefined && expected !== index) throw new ConfigurationChangedError(expected, index);
+  if (firstPlan.size === 0) return expected;
   let inMain = expected;
+  for (const change of changes)
+    if (change.type === 'replace' && !members.some(({ id }) => id === change.by.id)) {
+      const added = await client.changeMembership([{ type: 'add', ...change.by, role: 'learner' }], options);
+      if (expected !== undefined) inMain = added.index;
+    }
   const done = new Set<string>();
   for (let groups = [...firstPlan]; groups.length > 0; ) {
-    for (const change of done.size === 0 ? changes : [])
-      if (change.type === 'replace' && !members.some(({ id }) => id === change.by.id)) {
-        const added = await client.changeMembership([{ type: 'add', ...change.by, role: 'learner' }], options);
-        if (expected !== undefined) inMain = added.index;
-      }
     const plan = new Map(groups);
     await forEachGroup(plan.keys(), async (group) => {
       await client.group(group).changeMembership(plan.get(group) ?? [], options);
@@ -149,7 +152,7 @@ export async function changeOtherGroups(
     });
     groups = [...((await planOtherGroups(call, changes, false)) ?? [])].filter(([group]) => !done.has(group));
   }
-  if (!json && done.size > 0) terminal.note(`raftctl: done in ${groupsText([...done])}`);
+  if (!json) terminal.note(`raftctl: done in ${groupsText([...done])}`);
   return inMain;
 }
 
@@ -165,8 +168,8 @@ async function forEachGroup(groups: Iterable<string>, step: (group: string) => P
         if (!(error instanceof RaftError)) throw error;
         const { code, outcome, retryable } = error;
         const advice =
-          `See "raftctl status --group ${group}". If its majority is lost for good, run "raftctl recover" with that ` +
-          '--group. Then repeat this command';
+          `See "raftctl status --group ${group}". Start its stopped nodes, if any. Only if its majority is lost for ` +
+          `good, run "raftctl recover --group ${group} --keep-members --host ID". Then repeat this command`;
         throw new RaftError(code, `in group ${group}: ${error.message}. ${advice}`, {
           outcome,
           retryable,
