@@ -355,8 +355,9 @@ export const KVS: NodeApp<KvsSettings> = {
           readiness = new Readiness(host.group(DEFAULT_GROUP), () => main.store.users.users.size > 0);
           readiness.follow(host.events, warnings.warn);
         }
-        const relay = etcdListen === undefined ? [] : [leaseRelayService(lessorOf(host))];
-        return [service.mounted, watches.mount(host), maintenance.mount(host), ...relay];
+        // Other nodes may serve etcd's API even if this one does not.
+        const relay = leaseRelayService(lessorOf(host));
+        return [service.mounted, watches.mount(host), maintenance.mount(host), relay];
       },
       async attach(host, http, security) {
         warnings.logTo((text) => security.warn(text));
