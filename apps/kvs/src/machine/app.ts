@@ -16,7 +16,6 @@ import {
   ClosedError,
   encodeError,
   type EntryBatch,
-  EntryKind,
   type ValidationInfo,
   InvalidArgumentError,
   type RaftApp,
@@ -36,6 +35,7 @@ import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/com
 import { findFault } from './state/check.js';
 import { checkComparedValues } from './state/compare.js';
 import { checkReturnedKeys } from './state/large-deletes.js';
+import { LoggedAdvance } from './state/logged-advance.js';
 import { firstNewRevision, LONG_REVISIONS, newRevisionsCommand, readNewRevisions } from './state/new-revisions.js';
 import { STATS_QUERY } from './state/stats-query.js';
 import { Store } from './state/store.js';
@@ -144,8 +144,8 @@ export class KvsApp implements RaftApp {
   readonly #onCompaction: () => void;
   readonly #whenReady: KvsAppOptions['whenReady'];
   readonly #own = new WeakSet<Uint8Array>();
-  /** Set by the option, or by the stored log, which may not be applied yet when the node is elected. */
-  #needsLongRevisions: boolean;
+  readonly #longRevisions: boolean;
+  readonly #logged = new LoggedAdvance();
   #hasState = false;
   #store = Store.empty();
   #node: KvsAppNode | undefined;
@@ -167,14 +167,14 @@ export class KvsApp implements RaftApp {
     this.#onChange = options.onChange ?? (() => undefined);
     this.#onCompaction = options.onCompaction ?? (() => undefined);
     this.#whenReady = options.whenReady;
-    this.#needsLongRevisions = options.longRevisions ?? false;
+    this.#longRevisions = options.longRevisions ?? false;
     this.durableState =
       options.folder &&
       new StateFiles(new SegmentFolder(options.folder), {
         current: () => this.#store,
-        replace: async (load) => {
+        replace: async (load, snapshot) => {
           this.replacing?.();
-          this.#replace(await load());
+          this.#replace(await load(), snapshot);
         },
       });
     const warning = heapWarning(quotaBytes);
@@ -237,15 +237,15 @@ export class KvsApp implements RaftApp {
 
   /** Clients may have seen revisions that were lost, so the store continues above all of them. */
   commandAfterRestore(): RestoreCommand {
-    const isShort = this.#hasState && !this.#needsLongRevisions && this.#store.revision < LONG_REVISIONS;
+    // The stored log may not be applied yet when the node is elected.
+    const needsLong = this.#longRevisions || this.#logged.isLong;
+    const isShort = this.#hasState && !needsLong && this.#store.revision < LONG_REVISIONS;
     return newRevisionsCommand(Date.now(), isShort ? 'short' : 'long');
   }
 
   /** @internal */
   previewLog(entries: EntryBatch): void {
-    for (let index = entries.firstIndex; index <= entries.lastIndex && !this.#needsLongRevisions; index++)
-      if (entries.kind(index) === EntryKind.Command)
-        this.#needsLongRevisions = (readNewRevisions(entries.payload(index)) ?? 0) >= LONG_REVISIONS;
+    this.#logged.add(entries);
   }
 
   /** @throws {UnknownEntryError} if this build cannot decode a command: skipping it would make replicas diverge. */
@@ -367,10 +367,12 @@ export class KvsApp implements RaftApp {
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     if (this.durableState !== undefined) return this.durableState.install(snapshot);
     this.replacing?.();
-    this.#replace(snapshot === undefined ? Store.empty() : await decodeState(snapshot.read()));
+    this.#replace(snapshot === undefined ? Store.empty() : await decodeState(snapshot.read()), snapshot);
   }
 
-  #replace(store: Store): void {
+  #replace(store: Store, snapshot: StoredSnapshot | undefined): void {
+    store.recallAdvance(this.#store.advancedTo);
+    store.recallAdvance(snapshot && this.#logged.numberIn(snapshot));
     this.#hasState = true;
     this.#store = store;
     this.changed();

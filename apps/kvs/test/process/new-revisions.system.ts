@@ -11,7 +11,38 @@ function expectMicroseconds(revision: number, lost: number): void {
   expect(revision).to.be.within(Math.max(lost, 1e15) + 1, Date.now() * 1_000);
 }
 
+/** The first response of etcd's API to a watch, after the one that confirms it. */
+async function firstWatched(endpoint: string, revision: number): Promise<unknown> {
+  const body = JSON.stringify({ create_request: { key: btoa('key'), start_revision: revision } });
+  const response = await fetch(`http://${endpoint}/v3/watch`, { method: 'POST', body });
+  let text = '';
+  for await (const piece of response.body ?? []) {
+    text += Buffer.from(piece).toString();
+    const [, second = '', rest] = text.split('\n');
+    if (rest !== undefined) return JSON.parse(second);
+  }
+  throw new Error(`the watch has ended: ${text}`);
+}
+
 describe('new revisions', () => {
+  it('can be watched from the first one, also by a node that has loaded a checkpoint', async () => {
+    await using node = await RestoredNode.create();
+    const listen = `--etcd-listen=${node.etcdEndpoint}`;
+    await node.replace();
+    await node.kvs(['snapshot', 'save', node.backup]);
+    for (const begin of [() => node.replace(`--restore=${node.backup}`), () => node.recover()]) {
+      const written = await begin();
+      // The second checkpoint is of a later term than the command.
+      for (let restarts = 0; restarts < 2; restarts++) {
+        await node.checkpoint();
+        await node.restart(listen, ...node.clusterFlags);
+        expect(await firstWatched(node.etcdEndpoint, written - 1)).to.nested.include({
+          'result.events[0].kv.mod_revision': String(written),
+        });
+      }
+    }
+  });
+
   it('are short after a restore, stay long once they are, and get short by a dump', async () => {
     await using node = await RestoredNode.create();
     const restore = `--restore=${node.backup}`;

@@ -126,6 +126,7 @@ export class Store {
       moveRevision: this.#moveRevision,
       isHomeOf: this.#isHomeOf,
     });
+    copy.#advancedTo = this.#advancedTo;
     copy.#isPruned = this.#isPruned;
     copy.#retentionListener = this.#retentionListener;
     return copy;
@@ -217,7 +218,7 @@ export class Store {
     return this.#revision + (this.#uncommitted > 0 ? 1 : 0);
   }
 
-  /** The revision of the last `advanceTo`, which has no changes. It is not stored, so a restart may lose it. */
+  /** The revision of the last `advanceTo`, which has no changes. No snapshot has it: see `recallAdvance`. */
   get advancedTo(): number | undefined {
     return this.#advancedTo;
   }
@@ -405,6 +406,11 @@ export class Store {
     this.#revision = revision;
     this.#advancedTo = revision;
     yield* this.compact(revision, budget);
+  }
+
+  /** For a loaded store: takes a revision of `advanceTo` in its history. Only the compacted one is of use. */
+  recallAdvance(revision: number | undefined): void {
+    if (revision === this.#compactRevision) this.#advancedTo = revision;
   }
 
   /** Compacts the history that exceeds the retention. Call it only between revisions. */

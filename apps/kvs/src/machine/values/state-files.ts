@@ -40,8 +40,8 @@ function unusedBytes(segments: readonly Segment[]): number {
 /** The app that has the state. */
 export interface StateHolder {
   current(): Store;
-  /** Replaces the state by the result of `load`, unless that rejects. */
-  replace(load: () => Promise<Store>): Promise<void>;
+  /** Replaces the state by the result of `load`, which reads `snapshot`, unless that rejects. */
+  replace(load: () => Promise<Store>, snapshot: StoredSnapshot | undefined): Promise<void>;
 }
 
 /** Takes and opens the checkpoints of a store whose values are in segments, and gives unused space back. */
@@ -77,8 +77,9 @@ export class StateFiles implements DurableState {
     const previous = this.#values;
     const values = new ValueLog(folder);
     try {
-      await this.#state.replace(async () =>
-        snapshot === undefined ? Store.empty(values) : decodeState(snapshot.read(), { values }),
+      await this.#state.replace(
+        async () => (snapshot === undefined ? Store.empty(values) : decodeState(snapshot.read(), { values })),
+        snapshot,
       );
     } finally {
       folder.retire((this.#values === values ? previous : values)?.segments ?? []);
@@ -97,7 +98,7 @@ export class StateFiles implements DurableState {
       folder.adopt(store.history.values?.segments ?? []);
       folder.deleteLeftovers();
       return store;
-    });
+    }, checkpoint);
   }
 
   checkpoint(): Checkpoint {

@@ -34,6 +34,16 @@ export class RestoredNode implements AsyncDisposable {
     return new RestoredNode(await new Fleet().add('n1'));
   }
 
+  /** A free address for etcd's API. */
+  get etcdEndpoint(): string {
+    return `127.0.0.1:${this.#fleet.node('n1').httpPort}`;
+  }
+
+  /** The flags that a restart needs after a recovery. */
+  get clusterFlags(): string[] {
+    return this.#fleet.flags.filter((flag) => flag.startsWith('--cluster-id='));
+  }
+
   /** Runs a client command. */
   kvs(args: readonly string[], input?: string): Promise<string> {
     return output([...args, '--endpoints', this.#fleet.node('n1').address, '--timeout', '60s'], input);
@@ -53,6 +63,11 @@ export class RestoredNode implements AsyncDisposable {
       (await listBackups(new FsArchive(this.archive))).find(({ history }) => history.startsWith(clusterId))?.history;
     await until(async () => (await find()) !== undefined, `a backup of ${clusterId}`, 60_000);
     return (await find()) ?? '';
+  }
+
+  /** Takes a checkpoint, which the next start loads. */
+  async checkpoint(): Promise<void> {
+    await this.#fleet.client('n1').takeSnapshot(this.#fleet.node('n1').address);
   }
 
   /** Restarts the node with its data, and returns the revision of a new write. */
