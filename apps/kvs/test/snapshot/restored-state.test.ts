@@ -3,6 +3,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/machine/app.js';
 import { KVS_BACKUP } from '../../src/node-app.js';
+import { restoredState } from '../../src/machine/snapshot/restored-state.js';
 import { runQuery, execute } from '../../src/machine/state/machine.js';
 import { firstNewRevision, newRevisionsCommand, readNewRevisions } from '../../src/machine/state/new-revisions.js';
 import type { Store } from '../../src/machine/state/store.js';
@@ -72,6 +73,23 @@ describe('a cluster that is bootstrapped from a backup', () => {
     expect([second.revision - first.revision, third.revision - second.revision]).to.deep.equal([1e6, 1e6]);
   });
 
+  it('exceeds all short revisions of a lost cluster that wrote 35,000 times a second', async () => {
+    const backup = stateBytes(storeAfter([put('a', '1')]));
+    const lost = await begun(backup, NOW, 'short');
+    for (const seconds of [1, 86_400, 80 * 365 * 86_400]) {
+      const store = await begun(backup, NOW + seconds * 1_000 + 1, 'short');
+      expect(store.revision).to.be.within(lost.revision + seconds * 35_000 + 1, 1e14 - 1);
+    }
+  });
+
+  it('stays above its backup, whatever number the first leader writes', async () => {
+    const { revision: number } = await begun(stateBytes(storeAfter([put('a', '1')])), NOW, 'short');
+    for (const revision of [number - 1, number, number + 1, 1e14, NOW * 1_000]) {
+      const backup = stateBytes(storeAfter([put('a', '1')]).movedTo(revision));
+      for (const now of [0, NOW]) expect((await begun(backup, now, 'short')).revision).to.be.above(revision);
+    }
+  });
+
   it('never goes back, and has revisions left, if the clock is wrong', async () => {
     const first = await begun(stateBytes(storeAfter([put('a', '1')])), 0);
     expect(first.revision).to.be.above(2 ** 50);
@@ -131,6 +149,13 @@ describe('the length of new revisions', () => {
     expect(digitsOf(await installed(2, new KvsApp({ longRevisions: true })))).to.equal(16);
     expect(digitsOf(await installed(2, new ShardedKvsApp({ onServing: () => undefined })))).to.equal(16);
     expect(digitsOf(new KvsApp())).to.equal(16);
+  });
+
+  it('is long at each member if the restore has found long revisions in the archive', async () => {
+    const backup = stateBytes(storeAfter([put('a', '1')]));
+    const app = new KvsApp();
+    await app.install({ index: 1, term: 1, time: 0, read: () => restoredState(inPieces(backup), undefined, 1e14) });
+    expect(digitsOf(app)).to.equal(16);
   });
 
   it('is long if an entry that is not applied yet makes it so', async () => {
