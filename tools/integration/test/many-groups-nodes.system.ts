@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { renameSync, writeFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
@@ -26,7 +26,9 @@ function counter() {
 const cluster = new LocalCluster<RaftAppNode<number, number, null>>();
 const node = (id: string) => cluster.nodes.get(id) ?? expect.fail(`${id} does not run`);
 
-async function raftctl(...args: string[]) {
+const raftctl = (...args: string[]) => runWith(...args, '--endpoints', cluster.members['n1'] ?? '');
+
+async function runWith(...args: string[]) {
   const lines: string[] = [];
   const add = (line: string) => void lines.push(line);
   const terminal = {
@@ -38,7 +40,7 @@ async function raftctl(...args: string[]) {
     progress: () => undefined,
     ask: () => Promise.resolve(''),
   };
-  const code = await run([...args, '--endpoints', cluster.members['n1'] ?? ''], { terminal, connect: connectionOf });
+  const code = await run(args, { terminal, connect: connectionOf });
   return { code, text: lines.join('\n') };
 }
 
@@ -226,4 +228,30 @@ describe('raftctl and the groups of a node that is down', function () {
     expect(moved.code, moved.text).to.equal(0);
     expect(await node('n1').group('pair').write(1)).to.include({ value: 8 });
   });
+});
+
+describe('raftctl recover of a directory', () => {
+  after(() => cluster[Symbol.asyncDispose]());
+
+  it('keeps the names of the groups that only lost nodes had', async () => {
+    const addresses = (await freePorts(2)).map((port) => `ws://127.0.0.1:${port}`);
+    cluster.members = Object.fromEntries(addresses.map((address, i) => [`n${i + 1}`, address]));
+    const startNode = async (id: string, options = {}) =>
+      cluster.adopt(await start({ ...cluster.options(id), cluster: 'tenants', app: counter, groups: [], ...options }));
+    for (const id of ['n1', 'n2']) await startNode(id);
+    await node('n2').createGroup('solo', { members: ['n2'] });
+    for (const id of ['n1', 'n2']) await cluster.stop(id);
+    renameSync(cluster.path('n1'), cluster.path('old'));
+    const { code, text: said } = await runWith(
+      'recover',
+      cluster.path('old'),
+      '--into',
+      cluster.path('n1'),
+      '--yes-i-know',
+    );
+    expect(code, said).to.equal(0);
+    const [, clusterId] = /clusterId\W+([0-9a-f]{32})/.exec(said) ?? expect.fail(said);
+    const n1 = await startNode('n1', { clusterId });
+    expect([await n1.createGroup('solo'), await n1.createGroup('new')]).to.deep.equal([false, true]);
+  }).timeout(60_000);
 });

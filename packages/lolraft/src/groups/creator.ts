@@ -1,10 +1,12 @@
 import type { Log } from '@lolraft/node';
 import {
   AbortedError,
+  type Clock,
   GroupExistsError,
   type GroupId,
   InvalidArgumentError,
   type MemberOption,
+  type NewGroupOptions,
   RESTORE_GAP,
   type RestoreSource,
 } from '@lolraft/raft-core';
@@ -18,6 +20,8 @@ import { type Survey, survey, type SurveyDeps } from './survey.js';
 
 /** Sent all at once, the requests for many groups would time out at a busy node, and be repeated. */
 const CONCURRENT_SURVEYS = 16;
+/** Milliseconds for which an attempt in the background waits for the function `app`. Calls for the group wait too. */
+const APP_WAIT = 1_000;
 
 /** Why a node is to get a replica. */
 export type Request =
@@ -32,6 +36,7 @@ export type Request =
 export type Attempt = boolean | { readonly reason: string };
 
 interface CreatorDeps extends Omit<SurveyDeps, 'signal'>, ReportDeps {
+  readonly clock: Clock;
   readonly replicas: Replicas;
   readonly openBackup: (id: GroupId, file: string, signal: AbortSignal) => Promise<RestoreSource>;
   readonly log: Log;
@@ -39,8 +44,11 @@ interface CreatorDeps extends Omit<SurveyDeps, 'signal'>, ReportDeps {
 
 /** Creates the replicas of new groups, and those that a node lacks, by the rules of `decide.ts`. */
 export class ReplicaCreator {
+  /** When an attempt last got its result while others waited for their turn. */
+  queueMovedAt = -Infinity;
   readonly #deps: CreatorDeps;
   readonly #surveys = new Semaphore(CONCURRENT_SURVEYS);
+  #waiting = 0;
 
   constructor(deps: CreatorDeps) {
     this.#deps = deps;
@@ -54,6 +62,7 @@ export class ReplicaCreator {
       if (restore !== undefined) throw usedNameError(id, restore);
       return replicas.find(id) !== undefined;
     }
+    const release = await this.#takeTurn(signal);
     const main = mainMembership(host);
     const ids = restore === undefined ? members : [host.id];
     const description = JSON.stringify([main.index, ids && [...ids].sort(), restore !== undefined]);
@@ -61,12 +70,16 @@ export class ReplicaCreator {
     try {
       const own = await reportOf(this.#deps, id);
       const ask = (reservation?: Reservation): Promise<Survey> =>
-        this.#inTurn(surveySignal, () => survey({ ...this.#deps, signal: surveySignal }, id, main, own, reservation));
+        survey({ ...this.#deps, signal: surveySignal }, id, main, own, reservation);
       const found = await ask();
       const decision = decide(found, own);
       if (decision.type === 'wait') return decision;
+      if (this.#waiting > 0) this.queueMovedAt = this.#deps.clock.now();
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
-      if (decision.type !== 'unused') return await this.#follow(id, request, decision, found, signal);
+      if (decision.type !== 'unused') {
+        release();
+        return await this.#follow(id, request, decision, found, signal);
+      }
       const record = recordOf(initialMembersOf(main, ids));
       if (!record.some((member) => member.id === host.id) || !this.#mayBootstrap(id, request, main)) return false;
       const reservation = reservationOf(id, host.storeId);
@@ -75,14 +88,12 @@ export class ReplicaCreator {
       if (incomplete !== undefined) return { reason: incomplete };
       // A node that has joined meanwhile may have copied the reservations before this one.
       if (mainMembership(host).index !== main.index) return { reason: 'the members of main have changed' };
-      await this.#bootstrap(
-        id,
-        record,
-        restore === undefined ? undefined : await this.#deps.openBackup(id, restore, signal),
-        signal,
-      );
-      return true;
+      // The user's code may hang, and must not keep a turn.
+      release();
+      const source = restore === undefined ? undefined : await this.#deps.openBackup(id, restore, signal);
+      return await this.#create(id, request, bootstrapOptions(record, source), signal);
     } finally {
+      release();
       attempts.delete(id);
     }
   }
@@ -93,9 +104,9 @@ export class ReplicaCreator {
     return await survey({ ...this.#deps, signal }, id, mainMembership(this.#deps.host), own);
   }
 
-  async #inTurn(signal: AbortSignal, run: () => Promise<Survey>): Promise<Survey> {
-    const release = await this.#surveys.take(signal);
-    return await run().finally(release);
+  async #takeTurn(signal: AbortSignal): Promise<() => void> {
+    this.#waiting++;
+    return await this.#surveys.take(signal).finally(() => this.#waiting--);
   }
 
   /** For a name that is used. */
@@ -106,12 +117,16 @@ export class ReplicaCreator {
     { incomplete }: Survey,
     signal: AbortSignal,
   ): Promise<Attempt> {
-    const { replicas, log } = this.#deps;
+    const { log } = this.#deps;
     if (request.type === 'call' && request.restore !== undefined) throw usedNameError(id, request.restore);
     if (decision.type === 'member') {
-      if (decision.record !== undefined) await this.#bootstrap(id, decision.record, undefined, signal);
-      else await replicas.create(id, { initial: 'existing', replica: decision.replica }, signal);
-      return true;
+      const { record, replica } = decision;
+      return await this.#create(
+        id,
+        request,
+        record ? bootstrapOptions(record) : { initial: 'existing', replica },
+        signal,
+      );
     }
     if (decision.type === 'gone')
       log.warn({ group: id }, 'the nodes or disks that had this group have left. Its name stays used: choose another');
@@ -131,18 +146,19 @@ export class ReplicaCreator {
     return request.type === 'call';
   }
 
-  #bootstrap(
-    id: GroupId,
-    members: readonly MemberOption[],
-    restore: RestoreSource | undefined,
-    signal: AbortSignal,
-  ): Promise<void> {
-    return this.#deps.replicas.create(
-      id,
-      { initial: 'new', members, restore, clusterVersion: REPLICA_IDS_SINCE },
-      signal,
-    );
+  async #create(id: GroupId, request: Request, options: ReplicaOptions, signal: AbortSignal): Promise<Attempt> {
+    const { replicas } = this.#deps;
+    if (request.type !== 'call' && !(await replicas.prepare(id, options.replica, APP_WAIT, signal)))
+      return { reason: 'the function app has not returned' };
+    await replicas.create(id, options, signal);
+    return true;
   }
+}
+
+type ReplicaOptions = Omit<NewGroupOptions, 'app'>;
+
+function bootstrapOptions(members: readonly MemberOption[], restore?: RestoreSource): ReplicaOptions {
+  return { initial: 'new', members, restore, clusterVersion: REPLICA_IDS_SINCE };
 }
 
 function usedNameError(id: GroupId, file: string): GroupExistsError {

@@ -34,9 +34,8 @@ export function decide({ reports, incomplete }: Survey, own: Report): Decision {
     const record = membership.index === 0 && member.store === own.store ? recordOf(membership.members) : undefined;
     return { type: 'member', replica: numberOfReplica(member.id), record };
   }
-  if (reports.some(({ state }) => state === 'stored')) return { type: 'used' };
+  if (reports.some(({ state }) => state !== 'unknown')) return { type: 'used' };
   if (incomplete !== undefined) return { type: 'wait', reason: incomplete };
-  if (reports.some(({ state }) => state === 'removed')) return { type: 'used' };
   if (isReservedByAbsent(reports)) return { type: 'gone' };
   const rival = reports.find(({ attempt }) => attempt !== undefined && attempt !== own.attempt);
   if (rival !== undefined) return { type: 'wait', reason: `${rival.node} is creating it with other options` };

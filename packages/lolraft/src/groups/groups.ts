@@ -4,6 +4,7 @@ import type { RaftClient } from '@lolraft/raft-client';
 import {
   AbortedError,
   ClosedError,
+  DeadlineExceededError,
   DEFAULT_GROUP,
   type GroupId,
   groupId,
@@ -26,7 +27,7 @@ import type { Replicas } from './replicas.js';
 import { ReservationFetcher } from './reservation-fetcher.js';
 import type { Reservations } from './reservations.js';
 import { groupsService } from './service.js';
-import { type ReportDeps, reportOf } from './report.js';
+import { type ReportDeps } from './report.js';
 import { type Survey } from './survey.js';
 
 /** Default timeouts in milliseconds, as those of a client's calls and of its membership changes. */
@@ -37,6 +38,7 @@ const RETRY = { min: 20, max: 1_000 };
 const RETRY_AFTER_ERROR = { min: 200, max: 10_000 };
 /** Milliseconds after which a node logs why it still lacks a replica. */
 const WARNING_DELAY = 5_000;
+const BLOCKED = 'the function app, or an earlier call for a group, has not returned';
 
 interface GroupsDeps {
   readonly host: RaftHost;
@@ -95,7 +97,7 @@ export class Groups {
       if (this.#running !== undefined) void this.#createInBackground(group, 'message');
     });
     this.service = {
-      ...groupsService(deps.reservations, (id) => reportOf(this.#reportDeps, id)),
+      ...groupsService(this.#reportDeps),
       isStarting: () => this.#running === undefined || this.#starting.size > 0 || deps.replicas.isStarting,
     };
   }
@@ -106,7 +108,13 @@ export class Groups {
 
   /** Call it after the stored groups have started. It waits for no other node, because those may start later. */
   begin(client: RaftClient, initialMembers: readonly MemberOption[]): void {
-    const creator = new ReplicaCreator({ ...this.#deps, ...this.#reportDeps, client, initialMembers });
+    const creator = new ReplicaCreator({
+      ...this.#deps,
+      ...this.#reportDeps,
+      clock: this.#clock,
+      client,
+      initialMembers,
+    });
     this.#fetcher.begin(client);
     this.#running = { client, creator };
     for (const id of this.#starting) void this.#createInBackground(id, 'option');
@@ -128,11 +136,10 @@ export class Groups {
   async create(name: string, input: unknown): Promise<boolean> {
     const id = checkGroupName(name);
     const { timeout = this.#deps.timeout, signal, ...request } = readCreateOptions(input, this.#warn);
-    let reason = 'the function app has not returned';
+    let reason = BLOCKED;
     const expired = new AbortController();
-    // Like the node's other calls, it waits for initial members that start much later. A restore may take long too.
     const expire = (): void => {
-      if (timeout === undefined && !this.#hasSeenLeader) timer = this.#clock.setTimer(CREATE_TIMEOUT, expire);
+      if (timeout === undefined && this.#extendsTimeout) timer = this.#clock.setTimer(CREATE_TIMEOUT, expire);
       else expired.abort();
     };
     let timer = this.#clock.setTimer(
@@ -158,6 +165,12 @@ export class Groups {
     } finally {
       timer.cancel();
     }
+  }
+
+  /** The default timeout covers neither initial members that start much later, nor a queue of calls that moves. */
+  get #extendsTimeout(): boolean {
+    const movedAt = this.#running?.creator.queueMovedAt ?? -Infinity;
+    return !this.#hasSeenLeader || this.#clock.now() - movedAt < CREATE_TIMEOUT;
   }
 
   join(name: string, input: unknown): Promise<void> {
@@ -192,16 +205,41 @@ export class Groups {
     const deadline = this.#clock.now() + timeout;
     await this.#untilClosed(callerSignal, (signal) => {
       const remaining = () => ({ signal, timeout: deadline - this.#clock.now() });
-      return this.#enqueue(id, signal, async ({ client, creator }) => {
+      const operation = async ({ client, creator }: Running, ended: AbortSignal): Promise<void> => {
         // The client would search for a leader until the timeout, if one of its addresses is out of date.
         if (this.#deps.replicas.find(id) === undefined) {
           const { reports, incomplete } = await creator.survey(id, signal);
           if (incomplete === undefined && reports.every(({ state }) => state !== 'stored'))
             throw new GroupNotFoundError(id);
         }
-        await move({ ...this.#deps, client: client.group(id), remaining }, id);
-      });
+        await move({ ...this.#deps, client: client.group(id), remaining, ended }, id);
+      };
+      return this.#within(timeout, id, signal, (ended) =>
+        this.#enqueue(id, ended, (running) => operation(running, ended)),
+      );
     });
+  }
+
+  /** Ends the waits that have no timeout of their own: for the queue, and for the function `app`. */
+  async #within<T>(
+    timeout: number,
+    id: GroupId,
+    signal: AbortSignal,
+    call: (ended: AbortSignal) => Promise<T>,
+  ): Promise<T> {
+    const ended = new AbortController();
+    setMaxListeners(0, ended.signal);
+    const unlink = linkSignal(signal, ended);
+    const timer = this.#clock.setTimer(timeout, () => ended.abort());
+    try {
+      return await call(ended.signal);
+    } catch (error) {
+      if (!(error instanceof AbortedError) || signal.aborted) throw error;
+      throw new DeadlineExceededError('unknown', `in group ${id}, ${BLOCKED}`);
+    } finally {
+      timer.cancel();
+      unlink();
+    }
   }
 
   /** It also repeats an attempt that has failed, because a peer's message for the group is reported only once. */
@@ -262,6 +300,8 @@ export class Groups {
     } catch (error) {
       if (error instanceof AbortedError && this.#closing.signal.aborted)
         throw new ClosedError('the node', error.outcome);
+      // A store that closes under a call knows nothing of the steps before.
+      if (error instanceof ClosedError && this.#closing.signal.aborted) throw new ClosedError('the node', 'unknown');
       throw error;
     } finally {
       for (const unlink of links) unlink();

@@ -23,6 +23,8 @@ export interface MoveDeps {
   readonly replicas: Replicas;
   /** The client of the group. */
   readonly client: RaftClient;
+  /** Fires when the call is aborted, or its time is over. */
+  readonly ended: AbortSignal;
   /** The options of the next call, with the time that is left. */
   readonly remaining: () => CallerOptions & { readonly timeout: number };
 }
@@ -40,7 +42,7 @@ export async function join(deps: MoveDeps, id: GroupId): Promise<void> {
   const after = isKept ? undefined : last;
   const { replica } = await client.addReplica({ id: host.id, address: host.address }, { ...remaining(), after });
   if (local !== undefined && replica !== last) await replicas.remove(id);
-  if (replicas.find(id) === undefined) await replicas.create(id, { initial: 'existing', replica }, remaining().signal);
+  if (replicas.find(id) === undefined) await replicas.create(id, { initial: 'existing', replica }, deps.ended);
   await waitUntilVoter(deps, id);
 }
 

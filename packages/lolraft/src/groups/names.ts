@@ -7,13 +7,16 @@ const MAX_GROUP_NAME = 45;
 
 /** @throws {InvalidArgumentError} unless the calls for groups may create, join, leave and remove this one. */
 export function checkGroupName(name: string): GroupId {
+  if (typeof name !== 'string' || name.length > MAX_GROUP_NAME || !/^[A-Za-z0-9][\w-]*$/.test(name))
+    throw new InvalidArgumentError(
+      `the name ${JSON.stringify(String(name).slice(0, 2 * MAX_GROUP_NAME))} is not valid for a group: expected 1 to ` +
+        `${MAX_GROUP_NAME} letters, digits, - or _, of which the first is a letter or digit`,
+    );
   const id = groupId(name);
   refuseStoredName('group', id);
   if (id === DEFAULT_GROUP)
     throw new InvalidArgumentError('the group main always exists on every node: change its members with raftctl');
   if (id === DIRECTORY) throw new InvalidArgumentError('the name directory is reserved for shards: choose another');
-  if (id.length > MAX_GROUP_NAME)
-    throw new InvalidArgumentError(`the name of group ${id} has more than ${MAX_GROUP_NAME} characters`);
   return id;
 }
 

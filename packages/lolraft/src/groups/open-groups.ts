@@ -4,6 +4,7 @@ import type { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions } from '../node/options.js';
 import { Groups } from './groups.js';
 import { type OpenApp, Replicas } from './replicas.js';
+import { mainMembership } from './report.js';
 import { Reservations } from './reservations.js';
 
 /** Composes the groups of a node from the options of `start`. */
@@ -18,7 +19,7 @@ export function openGroups(
   return new Groups({
     host,
     replicas: new Replicas(host, folders.groups, openApp, log),
-    reservations: new Reservations(folders.groups, host.storeId),
+    reservations: new Reservations(folders.groups, mainMembership(host).index === 0),
     named: options.groups ?? [],
     timeout: options.timeout,
     async openBackup(id, file, signal) {

@@ -91,6 +91,14 @@ export class Replicas {
     }
   }
 
+  /** Calls the function `app` for a replica that `create` is to make. @returns whether it has ended in time. */
+  async prepare(id: GroupId, replica: number | undefined, timeout: number, signal: AbortSignal): Promise<boolean> {
+    let hasEnded = false;
+    const ended = Promise.allSettled([this.#beginOpening(id, folderName(id, replica))]).then(() => (hasEnded = true));
+    await waitAtMost(systemClock(), ended, timeout, signal);
+    return hasEnded;
+  }
+
   /** Records the removal even if there is no replica. */
   async remove(id: GroupId): Promise<void> {
     await this.#host.removeGroup(id, { evenIfAbsent: true });
@@ -126,13 +134,18 @@ export class Replicas {
 
   /** A call of the factory cannot be cancelled. After an abort, the next attempt waits for that same call. */
   async #open(id: GroupId, folder: string, signal: AbortSignal | undefined): Promise<Instance> {
-    const opening = this.#opening.get(folder)?.instance ?? this.#openApp(id, path.join(this.#directory, folder));
-    this.#opening.set(folder, { id, instance: opening });
+    const opening = this.#beginOpening(id, folder);
     await raceAbort(Promise.allSettled([opening]), signal);
     // Another caller has taken the instance, or `close` has.
     if (this.#opening.get(folder)?.instance !== opening) throw new ClosedError(`group ${id}`);
     this.#opening.delete(folder);
     return await opening;
+  }
+
+  #beginOpening(id: GroupId, folder: string): Promise<Instance> {
+    const instance = this.#opening.get(folder)?.instance ?? this.#openApp(id, path.join(this.#directory, folder));
+    this.#opening.set(folder, { id, instance });
+    return instance;
   }
 
   async #close(id: GroupId): Promise<void> {

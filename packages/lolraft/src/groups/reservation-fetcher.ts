@@ -1,12 +1,14 @@
 import type { Log } from '@lolraft/node';
 import type { RaftClient } from '@lolraft/raft-client';
-import { DEFAULT_GROUP, RaftError, type RaftHost, systemClock, waitFor } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import { DEFAULT_GROUP, type RaftHost, systemClock, waitFor } from '@lolraft/raft-core';
+import { backoff, errorMessage } from '@lolraft/raft-core/internal';
 import type { Reservations } from './reservations.js';
 import { fetchReservations } from './service.js';
 
 /** Milliseconds between two requests to a node that does not respond. */
 const RETRY = { min: 20, max: 1_000 };
+/** About five seconds, because the nodes of a cluster start at different times. */
+const FAILURES_BEFORE_WARNING = 12;
 
 interface FetcherDeps {
   readonly host: RaftHost;
@@ -66,19 +68,18 @@ export class ReservationFetcher {
 
   async #fetchFrom(client: Pick<RaftClient, 'call'>, store: string): Promise<void> {
     const { reservations, log, signal } = this.#deps;
-    let hasLogged = false;
     for (let failures = 1; !signal.aborted; failures++) {
       const source = this.#sources().find((each) => each.store === store);
       if (source === undefined) return;
       try {
-        for await (const page of fetchReservations(client, source.address, signal)) await reservations.add(page);
+        await reservations.add(await fetchReservations(client, source.address, signal));
         this.#fetched.add(store);
       } catch (err) {
-        // A node that does not respond is usual, and `createGroup` names it.
-        if (!(err instanceof RaftError) && !hasLogged) {
-          hasLogged = true;
-          log.error({ peer: source.id, err }, 'the names of groups cannot be copied, and this node keeps trying');
-        }
+        if (failures === FAILURES_BEFORE_WARNING)
+          log.warn(
+            { peer: source.id, why: errorMessage(err) },
+            'no group can be created until this node has copied the names of groups. It keeps trying',
+          );
         await waitFor(systemClock(), backoff(RETRY, failures, Math.random), signal);
       }
     }

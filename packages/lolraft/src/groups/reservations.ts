@@ -1,11 +1,20 @@
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { type GroupId, groupId, InvalidArgumentError, type StoreId, storeId } from '@lolraft/raft-core';
+import {
+  type GroupId,
+  groupId,
+  InvalidArgumentError,
+  type StoreId,
+  storeId,
+  UnavailableError,
+} from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import { retryOpen } from '@lolraft/storage-kit';
 import { resolveDirectory, syncDirectory } from '@lolraft/storage-kit/internal';
 import { escapeName, unescapeName } from './names.js';
 
-const FOLDER_PREFIX = 'reserved-';
-const RESERVATION = /^([^.]+)\.([0-9a-f]{32})$/;
+const FOLDER = 'reserved-names';
+const RESERVATION = /^(?![_-])((?:[a-z0-9_-]|=[a-z]){1,63})\.([0-9a-f]{32})$/;
 
 /** `NAME.STORE`: the node with this store may have created the group. It is a file name, and is sent as it is. */
 export type Reservation = string;
@@ -26,15 +35,16 @@ export function parseReservation(reservation: Reservation): { readonly id: Group
  * cannot leave half of one.
  */
 export class Reservations {
-  readonly #parent: string;
   readonly #folder: string;
+  readonly #isNewStore: boolean;
   readonly #all: Reservation[] = [];
   readonly #stores = new Map<GroupId, StoreId[]>();
   #loaded: Promise<void> | undefined;
 
-  constructor(directory: string, store: string) {
-    this.#parent = directory;
-    this.#folder = path.join(directory, FOLDER_PREFIX + store);
+  /** @param isNewStore The folder can outlast a storage of the user's own, and is then that of another cluster. */
+  constructor(directory: string, isNewStore: boolean) {
+    this.#folder = path.join(directory, FOLDER);
+    this.#isNewStore = isNewStore;
   }
 
   async storesOf(id: GroupId): Promise<readonly string[]> {
@@ -51,13 +61,17 @@ export class Reservations {
       .slice(0, count);
   }
 
-  /** Resolves once all are durable. @throws {InvalidArgumentError} or the error of the file system. */
+  /** Resolves once all are durable. @throws {RaftError} */
   async add(reservations: readonly Reservation[]): Promise<void> {
     await this.#load();
     const missing = reservations.filter((each) => !this.#has(each));
     if (missing.length === 0) return;
-    for (const each of missing) await writeFile(path.join(this.#folder, each), '');
-    await syncDirectory(this.#folder);
+    try {
+      for (const each of missing) await retryOpen(() => writeFile(path.join(this.#folder, each), ''));
+      await syncDirectory(this.#folder);
+    } catch (error) {
+      throw this.#failure(error);
+    }
     for (const each of missing) this.#remember(each);
   }
 
@@ -76,17 +90,19 @@ export class Reservations {
   #load(): Promise<void> {
     this.#loaded ??= this.#read().catch((error: unknown) => {
       this.#loaded = undefined;
-      throw error;
+      throw this.#failure(error);
     });
     return this.#loaded;
   }
 
+  #failure(error: unknown): UnavailableError {
+    const text = `the names of groups cannot be stored in ${this.#folder}: ${errorMessage(error)}`;
+    return new UnavailableError(`${text}. Mend that, or restart the node if the folder is gone`, 'not_applied', error);
+  }
+
   async #read(): Promise<void> {
+    if (this.#isNewStore) await rm(this.#folder, { recursive: true, force: true });
     await resolveDirectory(this.#folder, true);
-    // The folder can outlast a storage that the user has supplied, and the next store may begin another cluster.
-    for (const name of await readdir(this.#parent))
-      if (name.startsWith(FOLDER_PREFIX) && name !== path.basename(this.#folder))
-        await rm(path.join(this.#parent, name), { recursive: true, force: true });
     // A process may have ended before it synced its last files.
     await syncDirectory(this.#folder);
     for (const name of await readdir(this.#folder)) if (RESERVATION.test(name)) this.#remember(name);

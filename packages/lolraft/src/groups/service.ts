@@ -1,10 +1,10 @@
 // The calls by which the nodes of a cluster learn from each other which names of groups are used.
 import type { RaftClient } from '@lolraft/raft-client';
 import { GROUPS_SERVICE } from '@lolraft/raft-client/internal';
-import { type GroupId, groupId, type MountedService } from '@lolraft/raft-core';
+import { type GroupId, groupId, type MountedService, UnavailableError } from '@lolraft/raft-core';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
-import { parseReservation, type Reservation, type Reservations } from './reservations.js';
-import type { Report } from './report.js';
+import { parseReservation, type Reservation } from './reservations.js';
+import { mainMembership, type Report, type ReportDeps, reportOf } from './report.js';
 
 const { name: SERVICE, method: REPORT } = GROUPS_SERVICE;
 const RESERVE = 'Reserve';
@@ -16,7 +16,8 @@ const PAGE_SIZE = 1_000;
 
 type Client = Pick<RaftClient, 'call'>;
 
-export function groupsService(reservations: Reservations, report: (id: GroupId) => Promise<Report>): MountedService {
+export function groupsService(deps: ReportDeps): MountedService {
+  const { host, reservations } = deps;
   const method = (role: 'read' | 'write', respond: (request: string) => Promise<unknown>) =>
     ({
       kind: 'unary',
@@ -27,10 +28,14 @@ export function groupsService(reservations: Reservations, report: (id: GroupId) 
       },
     }) as const;
   const methods = {
-    [REPORT]: method('read', async (name) => await report(groupId(name))),
+    [REPORT]: method('read', async (name) => await reportOf(deps, groupId(name))),
     [RESERVE]: method('write', async (reservation) => {
+      const { id, store } = parseReservation(reservation);
+      // The reservation of an unknown store would use the name up.
+      if (!mainMembership(host).members.some((member) => member.store === store))
+        throw new UnavailableError(`${host.id} knows no node with the store ${store}`, 'not_applied');
       await reservations.add([reservation]);
-      return await report(parseReservation(reservation).id);
+      return await reportOf(deps, id);
     }),
     [LIST]: method('read', (last) => reservations.listAfter(last, PAGE_SIZE)),
   };
@@ -47,16 +52,13 @@ export function fetchReport(
   return call<Report>(client, address, reservation === undefined ? REPORT : RESERVE, reservation ?? id, signal);
 }
 
-/** All reservations of a node. @throws {RaftError} */
-export async function* fetchReservations(
-  client: Client,
-  address: string,
-  signal: AbortSignal,
-): AsyncGenerator<Reservation[]> {
-  for (let last: Reservation | undefined = ''; last !== undefined; ) {
-    const page: Reservation[] = await call(client, address, LIST, last, signal);
-    yield page;
-    last = page[PAGE_SIZE - 1];
+/** All reservations of a node. They are read before any is stored, because that node may leave soon. */
+export async function fetchReservations(client: Client, address: string, signal: AbortSignal): Promise<Reservation[]> {
+  const all: Reservation[] = [];
+  for (;;) {
+    const page = await call<Reservation[]>(client, address, LIST, all.at(-1) ?? '', signal);
+    all.push(...page);
+    if (page.length < PAGE_SIZE) return all;
   }
 }
 

@@ -44,10 +44,10 @@ export async function survey(
 }
 
 function explainFailure(node: string, error: unknown): string {
-  if (!(error instanceof RaftError)) throw error;
+  if (!(error instanceof RaftError) || ['PERMISSION_DENIED', 'UNAUTHENTICATED'].includes(error.code)) throw error;
   return error.code === 'METHOD_NOT_FOUND'
     ? `${node} runs without the option groups`
-    : `${node} does not respond (${error.message})`;
+    : `${node} gives no report (${error.message})`;
 }
 
 /** A node counts only with the store that `main` binds. So empty disks do not stand in for a lost majority. */

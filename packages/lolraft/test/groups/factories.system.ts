@@ -50,4 +50,16 @@ describe('a function app that fails or hangs for one group', () => {
     releases.shift()?.();
     await until(() => closed === 2, 'the late instance is closed too');
   });
+
+  it('is logged if it hangs for a new replica, and holds up no call for that group', async () => {
+    const [n1] = await cluster.startThree();
+    const app = ({ group }: GroupContext) => (group === 'main' ? new Journal() : new Promise<Journal>(() => undefined));
+    const n3 = await cluster.restart('n3', { app });
+    await n1.createGroup('anna');
+    await n1.createGroup('ben', { members: ['n1', 'n2'] });
+    expect((await failure(n3.joinGroup('ben', { timeout: 3_000 }))).code).to.equal('DEADLINE_EXCEEDED');
+    await until(() => /n3: .*not created yet.*anna.*has not returned/.test(nodes.output), 'n3 logs the hanging call');
+    await n3.leaveGroup('anna');
+    await n3.removeGroup('anna');
+  });
 });

@@ -36,7 +36,7 @@ describe('groups after a lost disk', () => {
     await first.leaveGroup('anna');
     const n1 = await cluster.loseDisk('n1');
     await nodes.stop('n3');
-    expect((await failure(n1.createGroup('anna', { ...alone, timeout: 1 }))).message).to.include('n3 does not respond');
+    expect((await failure(n1.createGroup('anna', { ...alone, timeout: 1 }))).message).to.include('n3 gives no report');
     await cluster.start('n3');
     expect(await n1.createGroup('anna', alone)).to.equal(false);
     expect(await append(n1, 'anna', 'b')).to.equal('ab');

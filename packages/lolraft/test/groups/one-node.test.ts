@@ -50,7 +50,7 @@ describe('the groups of one node', () => {
     node = await cluster.start('n1', { app, groups: ['anna'] });
     expect(await node.createGroup('anna')).to.equal(false);
     expect(namesOf(node)).to.deep.equal(['Anna', 'Main', 'main']);
-    expect(readdirSync(path.dirname(folder)).filter((name) => !name.startsWith('reserved-'))).to.have.length(3);
+    expect(readdirSync(path.dirname(folder)).filter((name) => name !== 'reserved-names')).to.have.length(3);
     expect(await append(node, 'Anna', '!')).to.equal('Anna!');
   });
 

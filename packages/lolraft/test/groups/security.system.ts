@@ -6,7 +6,7 @@ import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { WsClientTransport } from '../../src/index.js';
 import { Journal } from '../raft-app/support.js';
-import { freeMembers, testNodes } from '../support/cluster.js';
+import { failure, freeMembers, testNodes } from '../support/cluster.js';
 import { append, GroupNodes, holds, IDS, type Trio, votersOf, votes } from './support.js';
 
 describe('the groups of a secured cluster', () => {
@@ -22,6 +22,20 @@ describe('the groups of a secured cluster', () => {
     const connection = await new WsClientTransport().connect(nodes.members['n1']!, {});
     await requestInit(connection, { credential }).finally(() => connection.close());
     await moveAwayAndBack((await Promise.all(starts)) as Trio);
+  });
+
+  it('are not created with the role read, and no client can use up a name', async () => {
+    const [writer, reader] = [createToken('writer', 'write', Infinity), createToken('reader', 'read', Infinity)];
+    const access = { tokens: [writer.record, reader.record], certificates: [], anonymous: undefined };
+    const [n1] = await cluster.startThree({ access, credential: writer.token });
+    const reservation = Buffer.from(`anna.${'0'.repeat(32)}`);
+    const options = { node: nodes.members['n1']!, timeout: 500 };
+    await failure(n1.client.call('lol.groups.v1.Groups', 'Reserve', reservation, options));
+    expect(await n1.createGroup('anna')).to.equal(true);
+    const n3 = await cluster.restart('n3', { access, credential: reader.token });
+    expect((await failure(n3.createGroup('ben'))).code).to.equal('PERMISSION_DENIED');
+    await cluster.restart('n3', { access });
+    await nodes.logged('until this node has copied the names of groups');
   });
 
   it('work with certificates that are older than the move', async () => {

@@ -1,4 +1,6 @@
+import { rmSync, writeFileSync } from 'node:fs';
 import { nodeId } from '@lolraft/raft-core';
+import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { failure, freeMembers, testNodes } from '../support/cluster.js';
 import { Journal } from '../raft-app/support.js';
@@ -63,6 +65,31 @@ describe('groups after several lost disks', () => {
     await n1.client.changeMembership([{ type: 'remove', id: nodeId('n1') }]);
     await nodes.stop('n1');
     for (const name of ['a0', 'a999', 'anna']) expect(await n2.createGroup(name), name).to.equal(false);
+  });
+
+  it('are free again if a storage of the user begins empty beside the old folder', async () => {
+    for (const _ of [1, 2]) {
+      const node = await cluster.start('n1', { storage: new MemoryStorage() });
+      expect(await node.createGroup('anna')).to.equal(true);
+      await nodes.stop('n1');
+    }
+  });
+
+  it('are created in hundreds at once, beside a stray file', async () => {
+    const [, n2] = await cluster.startThree();
+    await n2.createGroup('first');
+    writeFileSync(nodes.path(`n1/state/reserved-names/first (copy).${n2.raft.host.storeId}`), '');
+    const n1 = await cluster.restart('n1');
+    const names = Array.from({ length: 200 }, (_, i) => `g${i}`);
+    const created = await Promise.all(names.map((name) => n1.createGroup(name, { members: ['n1'] })));
+    expect(created).to.deep.equal(names.map(() => true));
+  });
+
+  it('fail with a typed error if a name cannot be stored', async () => {
+    const node = await cluster.start('n1', { groups: ['eu'] });
+    await votes(node, 'eu');
+    rmSync(nodes.path('n1/state/reserved-names'), { recursive: true });
+    expect((await failure(node.createGroup('anna'))).message).to.include('cannot be stored');
   });
 
   it('can be created by another node after an attempt has failed', async () => {

@@ -1,3 +1,5 @@
+import { hostOfReplica } from '@lolraft/raft-core/client/internal';
+
 type Command = `raftctl ${string}`;
 
 /** What to do about a problem. */
@@ -29,7 +31,7 @@ export function majorityRemedy(down: readonly string[], withoutData: readonly st
     ...(withoutData.length === 0 ? [] : [`restart ${withoutData.join(', ')} with the former data, if it still exists`]),
   ];
   return byCommand(
-    `raftctl recover ${[...down, ...withoutData].map((id) => `--host ${id}`).join(' ')}${flags}`,
+    `raftctl recover ${[...down, ...withoutData].map((id) => `--host ${hostOfReplica(id)}`).join(' ')}${flags}`,
     `${steps.join(', and ')}. Only for ${withoutData.length === 0 ? 'nodes that are' : 'data that is'} lost for good:`,
     ' (unsafe, and restoring an archive may lose less: read docs/runbooks/losing-a-majority.md)',
   );

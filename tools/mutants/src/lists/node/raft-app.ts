@@ -38,8 +38,8 @@ export const RAFT_APP: readonly Mutant[] = [
     'start-bootstraps-a-group-that-runs-elsewhere',
     ONCE,
     'groups/decide',
-    "state === 'stored'))",
-    "state === 'stored') && own.mainIndex < 0)",
+    "state !== 'unknown'))",
+    "state !== 'unknown') && own.mainIndex < 0)",
   ),
   lolraft(
     'start-bootstraps-a-group-without-all-reports',
@@ -60,8 +60,8 @@ export const RAFT_APP: readonly Mutant[] = [
     'a-new-disk-does-not-copy-the-names-of-groups',
     'a removed group is never bootstrapped again',
     'groups/reservation-fetcher',
-    'await reservations.add(page);',
-    'await reservations.add(page.slice(0, 0));',
+    'await fetchReservations(client, source.address, signal)',
+    '(await fetchReservations(client, source.address, signal)).slice(0, 0)',
   ),
   lolraft('start-reserves-a-name-only-on-its-own-node', ONCE, 'groups/creator', 'ask(reservation);', 'ask();'),
   lolraft(
