@@ -98,6 +98,12 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'simulator-groups',
+      what: 'groups of the same names that are created, moved and removed, while nodes lose their disks',
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'groups', '--seeds', `1..${count(1_000)}`],
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'power-loss',
       what: 'a simulated power loss at every step of checkpoints, an export and an install',
       command: npm('packages/raft-testkit', '--grep', 'a short scenario with durable state'),

@@ -2,6 +2,7 @@ import { simulateApps } from './apps/simulate.js';
 import { simulateBootstrap } from './bootstrap/simulate.js';
 import { simulateChanges } from './changes/simulate.js';
 import { simulateUnapplied } from './changes/unapplied.js';
+import { simulateGroups } from './groups/simulate.js';
 import { simulateLocks } from './locks/simulate.js';
 import { simulateMoves } from './moves/simulate.js';
 import { simulateOperations } from './operations/simulate.js';
@@ -21,4 +22,5 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   // These run only with `--scenario`, so that recorded seeds keep their choices.
   apps: { share: 0, run: simulateApps },
   unapplied: { share: 0, run: simulateUnapplied },
+  groups: { share: 0, run: simulateGroups },
 };
