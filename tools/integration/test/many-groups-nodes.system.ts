@@ -250,7 +250,7 @@ describe('raftctl recover of a directory', () => {
       '--yes-i-know',
     );
     expect(code, said).to.equal(0);
-    const [, clusterId] = /clusterId\W+([0-9a-f]{32})/.exec(said) ?? expect.fail(said);
+    const [, clusterId] = /is now cluster ([0-9a-f]{32})/.exec(said) ?? expect.fail(said);
     const n1 = await startNode('n1', { clusterId });
     expect([await n1.createGroup('solo'), await n1.createGroup('new')]).to.deep.equal([false, true]);
   }).timeout(60_000);

@@ -1,5 +1,6 @@
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { RESERVED_NAMES_FOLDER } from '@lolraft/node/internal';
 import {
   type GroupId,
   groupId,
@@ -13,7 +14,6 @@ import { retryOpen } from '@lolraft/storage-kit';
 import { resolveDirectory, syncDirectory } from '@lolraft/storage-kit/internal';
 import { escapeName, unescapeName } from './names.js';
 
-const FOLDER = 'reserved-names';
 const RESERVATION = /^(?![_-])((?:[a-z0-9_-]|=[a-z]){1,63})\.([0-9a-f]{32})$/;
 
 /** `NAME.STORE`: the node with this store may have created the group. It is a file name, and is sent as it is. */
@@ -43,7 +43,7 @@ export class Reservations {
 
   /** @param isNewStore The folder can outlast a storage of the user's own, and is then that of another cluster. */
   constructor(directory: string, isNewStore: boolean) {
-    this.#folder = path.join(directory, FOLDER);
+    this.#folder = path.join(directory, RESERVED_NAMES_FOLDER);
     this.#isNewStore = isNewStore;
   }
 

@@ -163,7 +163,8 @@ export async function recover(
         recovered.push({ ...shownGroup(group), lastIndex, lastTerm, configuration });
       }
       await target.close();
-      if (replicas.some(({ snapshot }) => isCheckpoint(snapshot))) await copyStateFiles(paths.from, draft);
+      const hasCheckpoints = replicas.some(({ snapshot }) => isCheckpoint(snapshot));
+      await copyStateFiles(paths.from, draft, hasCheckpoints);
       // Without a replica of the directory of shards, the parent may be of any era.
       const { term = Number.MAX_SAFE_INTEGER, stores } = former;
       await writeOrigin(draft, { cluster: formerCluster, term, stores });

@@ -1,6 +1,7 @@
 import { constants, existsSync, statSync } from 'node:fs';
 import { chmod, copyFile, mkdir, open, readdir, stat } from 'node:fs/promises';
 import path from 'node:path';
+import { RESERVED_NAMES_FOLDER } from '@lolraft/node/internal';
 import { CorruptionError, type SnapshotStore } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { findFileProblems, readCheckpointHeader, STATE_FOLDER } from '../checkpoint-files.js';
@@ -11,11 +12,17 @@ const NO_STATE_FILES =
   'the app keeps its state in its own files, and the directory has no folder "state": ' +
   'the new node serves only with a copy of those files';
 
-/** Durably copies the files of the apps between two data directories, if there are any. */
-export async function copyStateFiles(from: string, into: string): Promise<void> {
-  const source = path.join(from, STATE_FOLDER);
+/**
+ * Durably copies the folder `state` between two data directories, if there is one.
+ * @param hasCheckpoints Without any, the apps rebuild their files, and only the used names of groups are copied.
+ */
+export async function copyStateFiles(from: string, into: string, hasCheckpoints: boolean): Promise<void> {
+  const folder = hasCheckpoints ? STATE_FOLDER : path.join(STATE_FOLDER, RESERVED_NAMES_FOLDER);
+  const [source, target] = [path.join(from, folder), path.join(into, folder)];
   if (statSync(source, { throwIfNoEntry: false }) === undefined) return;
-  await copyDurably(source, path.join(into, STATE_FOLDER));
+  await mkdir(path.dirname(target), { mode: 0o700, recursive: true });
+  await copyDurably(source, target);
+  await syncDirectory(path.dirname(target));
   await syncDirectory(into);
 }
 
