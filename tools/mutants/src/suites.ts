@@ -63,6 +63,7 @@ interface Stage {
 
 const CORE: readonly Stage[] = [
   { project: 'packages/raft-testkit', only: /^sim\/revocations\b/, sources: /\/revocations/ },
+  { project: 'packages/lolraft', only: /^groups\/security\b/, sources: /\/revocations/ },
   {
     project: 'packages/raft-testkit',
     only: /^sim\/empty-returns\b/,
@@ -168,6 +169,9 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ },
   ],
   'packages/lolraft': [
+    { project: 'packages/lolraft', only: /^groups\/security\b/, sources: /\/open-groups/ },
+    { project: 'packages/lolraft', only: /^groups\/(lost-disks|used-names)\b/, sources: /\/groups\// },
+    { project: 'packages/lolraft', only: /^groups\/cluster\b/, sources: /\/groups\// },
     { project: 'packages/lolraft', only: /^raft-app\b/, sources: /\/(raft-app\/|network)/ },
     { project: 'packages/lolraft', only: /^(grown-members|manual-bootstrap|dev\/edits)\b/ },
   ],
@@ -191,6 +195,17 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'apps/raftctl': [OPERATING_CHANGES, { project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
+    { project: 'apps/kvs', only: /^etcd\/methods\/lease-relay\b/, sources: /\/lease-relay/ },
+    {
+      project: 'apps/kvs',
+      only: /^etcd\/auth\/(security|port-certificate)\b/,
+      sources: /\/etcd\/(server|.*members)\.ts$/,
+    },
+    {
+      project: 'apps/kvs',
+      only: /^snapshot\/restored-state\b/,
+      sources: /\/(machine\/app|restored-state|logged-advance)\./,
+    },
     { project: 'apps/kvs', only: /^(http2|grpc)\b/, sources: /\/api\/(http2|grpc|memory)\// },
     { project: 'apps/kvs', only: /^etcd\/gateway\/http2-routes/, sources: /\/http-call/ },
     { project: 'apps/kvs', only: /^api\/(chunks|large-writes|response-bounds)/, sources: /\/memory\// },
