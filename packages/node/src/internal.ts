@@ -20,7 +20,7 @@ export { type ReplayApp, replayBundle } from './archive/replay.js';
 export { type Bundle, openBundle } from './archive/bundle.js';
 export type { SearchArchives } from './backup/restore-files.js';
 export { findRestorePoint } from './archive/restore-point.js';
-export { listHistories } from './archive/choose-history.js';
+export { listHistories } from './archive/find-history.js';
 export { type History, historyText } from './archive/histories.js';
 export { readLog } from './archive/log-reader.js';
 export { writeOrigin } from './archive/origin.js';

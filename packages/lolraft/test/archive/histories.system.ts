@@ -62,6 +62,10 @@ describe('the histories of an archive', function () {
     expect(cluster.output).to.match(new RegExp(`${children[0]}.* Its writes are restored only if you choose it`));
     await cluster.restored({ cluster: parent, at: new Date() });
     expect(cluster.output).to.match(new RegExp(`${children[1]}.* Its writes are restored only if you choose it`));
+    expect(await cluster.restored({ cluster: children[1] })).to.have.length(2);
+    expect(cluster.output).not.to.include('a related history is newer');
+    expect((await cluster.restored({ cluster: children[0] }))[1]).to.match(/^c1 /);
+    expect(cluster.output).to.include(`a related history is newer: ${children[1]}`);
     await rejects(cluster.restored(), new RegExp(`cluster: ${children.join('.*')}`));
     await cluster.waits('several clusters', { backup: { ...cluster.backup, restoreIfEmpty: true } });
   });

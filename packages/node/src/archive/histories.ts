@@ -50,6 +50,10 @@ export function chainOf(history: ListedHistory): ListedHistory[] {
   return history.parent === undefined ? [history] : [history, ...chainOf(history.parent)];
 }
 
+export function rootOf(history: ListedHistory): ListedHistory {
+  return history.parent === undefined ? history : rootOf(history.parent);
+}
+
 /** Whether the history or a descendant has a backup. */
 export function hasData({ backups, children }: ListedHistory): boolean {
   return backups.length > 0 || children.some(hasData);

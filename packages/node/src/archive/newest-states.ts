@@ -1,7 +1,7 @@
 // A restore may go back before later states of its cluster. An app that must not repeat their numbers reads them here.
 import { type Archive, openResource } from '@lolraft/raft-core';
 import { errorMessage, raceAbort } from '@lolraft/raft-core/internal';
-import { chainOf, historyText, type ListedHistory, listRecords } from './histories.js';
+import { historyText, type ListedHistory, listRecords, rootOf } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 
 /** Milliseconds after which the archive counts as unreadable. A file must be restorable while the archive is down. */
@@ -60,7 +60,6 @@ export async function searchNewestStates(
 
 /** Leaves out only histories that are known to be of another cluster, as are all that share an ancestor with them. */
 function relatedHistories(all: readonly ListedHistory[], { label, history }: RestoredCluster): ListedHistory[] {
-  const rootOf = (each: ListedHistory): ListedHistory | undefined => chainOf(each).at(-1);
   const source = all.find(({ id }) => id === history)?.record;
   const mayBeOwn = ({ id, record }: ListedHistory): boolean =>
     id === history ||

@@ -12,8 +12,9 @@ import { counted } from '../backup/counted.js';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { encodeBundle } from './bundle.js';
 import { limitsOf, type RestoreTarget } from './options.js';
-import { chooseHistory, isWithin } from './choose-history.js';
-import { hasData, historyText } from './histories.js';
+import { isWithin } from './choose-history.js';
+import { findHistory } from './find-history.js';
+import { endsText, hasData, historyText } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import { readLog } from './log-reader.js';
 import {
@@ -63,7 +64,7 @@ export async function findRestorePoint(
 ): Promise<RestorePoint> {
   const { label, signal } = options;
   const limits = limitsOf(target);
-  const history = await chooseHistory(archive, limits, { cluster: target.cluster, label, signal });
+  const { history, newer } = await findHistory(archive, limits, { cluster: target.cluster, label }, signal);
   const { id, end, record } = history;
   if (!history.backups.some((each) => isWithin(each, limits)))
     throw new InvalidArgumentError(
@@ -76,6 +77,11 @@ export async function findRestorePoint(
   if (target.before === undefined && limits.date > end.date)
     for (const child of history.children.filter(hasData))
       options.warn(`${historyText(child)} has continued this history. Its writes are restored only if you choose it`);
+  if (newer.length > 0)
+    options.warn(
+      `${historyText(history)} ends at ${pointText(end)}, and a related history is newer: ${endsText(newer)}. ` +
+        'Its writes are restored only if you choose it',
+    );
   const hasShards = history.backups[0]?.version === SHARDS;
   if (hasShards && target.before !== undefined)
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');

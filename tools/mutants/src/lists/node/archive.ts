@@ -79,7 +79,8 @@ export const ARCHIVE: readonly Mutant[] = [
     'index <= seen.index && date <= seen.date',
     'index + seen.index + date > 0',
   ),
-  one('a-restore-guesses-between-ends', RULE, 'choose-history', 'fitting.size === 1 &&', 'fitting.size >= 1 &&'),
+  one('a-restore-guesses-between-ends', RULE, 'choose-history', 'meant.size === 1 &&', 'meant.size >= 1 &&'),
+  one('a-restore-ignores-a-newer-sibling', RULE, 'restore-point', 'if (newer.length > 0)', 'if (newer.length < 0)'),
   one(
     'an-empty-cluster-starts-beside-its-archive',
     RULE,
