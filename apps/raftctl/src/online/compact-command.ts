@@ -1,7 +1,8 @@
 import { EXIT } from '@lolraft/cli';
-import { type AppVersions, RaftError } from '@lolraft/raft-core';
+import { type AppVersions, RaftError, UnavailableError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
+import { awaitArchivedLog, hasArchivedLog } from './archived-log.js';
 import { eraseAt, prepareLeaders, type Remains } from './erasure.js';
 import { forNodes } from './node-replicas.js';
 import { requireCommand, SNAPSHOT_TIMEOUT_MS } from './nodes.js';
@@ -19,11 +20,29 @@ function describe({ id, erased, error, remains }: NodeResult): string {
   return `${id}: ${error ?? (erased ? 'compacted and erased' : 'compacted')}`;
 }
 
-async function compact(call: OnlineCall, erases: boolean): Promise<number> {
+interface CompactFlags {
+  readonly erase: boolean;
+  readonly acceptGap?: true;
+}
+
+/** @throws {UnavailableError} if the archive lacks entries that a compaction would drop. */
+async function requireArchivedLog(call: OnlineCall): Promise<void> {
+  const why = await awaitArchivedLog(call);
+  if (why !== undefined)
+    throw new UnavailableError(
+      `no log was dropped, because the archive may lack entries, and a restart would then leave a gap in it: ${why}. ` +
+        'Solve that, or wait longer with --timeout, or pass --accept-gap',
+      'not_applied',
+    );
+}
+
+async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFlags): Promise<number> {
   const versions: AppVersions[] = [];
   if (erases)
     call.terminal.note('raftctl: waiting until clients have acknowledged their responses, for about a minute');
   const resultOfLeader = erases ? await prepareLeaders(call) : undefined;
+  const guardsArchive = acceptGap !== true && (await hasArchivedLog(call));
+  if (guardsArchive) await requireArchivedLog(call);
   const nodes = await forNodes(call, undefined, async (id, atNode, groups, host): Promise<NodeResult> => {
     const results: (Remains | undefined)[] = [];
     try {
@@ -51,6 +70,8 @@ async function compact(call: OnlineCall, erases: boolean): Promise<number> {
     const remains = results.find((each) => each?.isFailure) ?? results.find((each) => each !== undefined);
     return { id, erased: erases && remains === undefined, remains };
   });
+  // The nodes have also dropped the entries that came after the first wait.
+  const archiveProblem = guardsArchive ? await awaitArchivedLog(call) : undefined;
   const notErased = erases ? nodes.filter(({ erased }) => !erased).map(({ id }) => id) : [];
   const isComplete = nodes.every(({ error }) => error === undefined);
   const oldest = isComplete && versions.length > 0 ? Math.min(...versions.map((each) => each.oldestNeeded)) : undefined;
@@ -63,15 +84,20 @@ async function compact(call: OnlineCall, erases: boolean): Promise<number> {
       ...(oldest === undefined
         ? []
         : [`the app's code must keep the versions from ${oldest} on, and those of your backups`]),
+      ...(archiveProblem === undefined
+        ? []
+        : [`restart no node until "raftctl status" shows a current backup, or it may get a gap: ${archiveProblem}`]),
     ],
-    () => ({ nodes, oldestVersionNeeded: oldest }),
+    () => ({ nodes, oldestVersionNeeded: oldest, archiveProblem }),
   );
-  return isComplete && !nodes.some(({ remains }) => remains?.isFailure) ? EXIT.ok : EXIT.failed;
+  const hasFailed = !isComplete || archiveProblem !== undefined || nodes.some(({ remains }) => remains?.isFailure);
+  return hasFailed ? EXIT.failed : EXIT.ok;
 }
 
 export function compactCommand(calls: Calls): Command {
   const command = new Command('compact')
     .description('make each node drop its log and erase deleted data; the app can then drop old versions')
-    .option('--no-erase', 'only take a snapshot and drop the log, which is faster and pauses no calls');
-  return command.action(calls.online((call: OnlineCall) => compact(call, command.opts<{ erase: boolean }>().erase)));
+    .option('--no-erase', 'only take a snapshot and drop the log, which is faster and pauses no calls')
+    .option('--accept-gap', 'do not wait until the archive has the log; a restart may then leave a gap in it');
+  return command.action(calls.online((call: OnlineCall) => compact(call, command.opts<CompactFlags>())));
 }
