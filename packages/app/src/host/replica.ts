@@ -253,6 +253,10 @@ export class Replica {
         isRandom: () => machine.rules?.readsClockOrRandom === true && runSameCode(this.#host, machine.latest.manifest),
         expectsVersion: () => this.mode.willMigrate === true,
         version: () => (machine.meta.manifest?.version ?? 0) + (machine.meta.migrations?.length ?? 0),
+        replayBuild: () =>
+          [machine.meta.manifest, machine.latest.manifest].every((each) => each?.replicate === 'changes')
+            ? (machine.engine?.build ?? 'memory')
+            : undefined,
       },
     };
   }

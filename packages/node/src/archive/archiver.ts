@@ -11,10 +11,11 @@ import { MemberCheck } from './member-check.js';
 import type { BackupSchedule } from './options.js';
 import type { Origin } from './origin.js';
 import { historyOf } from './own-history.js';
-import { type Backup, SHARDS } from './parts.js';
+import { SHARDS } from './parts.js';
 import type { RecordOptions } from './record-writer.js';
 import { ReplayStart } from './replay-start.js';
 import { ArchiveReport } from './report.js';
+import { RestartCheck } from './restart-check.js';
 import { setMaxListeners } from 'node:events';
 import { SwitchBackup } from './switch-backup.js';
 
@@ -175,11 +176,14 @@ export class Archiver {
     const deps = { ...this.#depsOf(group, stop), history };
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
     const replayStart = this.#replayStart;
-    // Shards have no log, but the code of a restart may lack the version of their last backup.
-    const mayNeedOtherCode = ({ index, date }: Backup): boolean =>
-      upload === undefined ? date < Date.now() - (performance.now() - this.#startedAt) : index < replayStart.index;
+    const source = sourceOf(group, app);
+    const restartCheck = upload && new RestartCheck(deps, upload, replayStart);
+    const mayNeedOtherCode: BackupSource['mayNeedOtherCode'] = (backup) =>
+      restartCheck?.mayNeedOtherCode(backup, source.replayBuild?.()) ??
+      // Shards have no log, but the code of a restart may lack the version of their last backup.
+      backup.date < Date.now() - (performance.now() - this.#startedAt);
     startLeaderWork(deps, {
-      source: withoutAppData({ ...sourceOf(group, app), mayNeedOtherCode, keptAt: () => replayStart.keptAt }, log),
+      source: withoutAppData({ ...source, mayNeedOtherCode, keptAt: () => replayStart.keptAt }, log),
       upload,
       async barrier() {
         await app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT });
@@ -196,12 +200,13 @@ export class Archiver {
   }
 }
 
-function sourceOf(group: RaftGroup, app: AppParts): Pick<BackupSource, 'save' | 'version'> {
+function sourceOf(group: RaftGroup, app: AppParts): Pick<BackupSource, 'save' | 'version' | 'replayBuild'> {
   const { saveShards } = app;
   if (saveShards !== undefined) return { save: saveShards, version: () => SHARDS };
   const { comparison } = app.group(group.id).app;
   return {
     version: () => String(comparison?.version?.() ?? 0),
+    replayBuild: () => comparison?.replayBuild?.(),
     async *save(signal) {
       await group.takeSnapshot();
       yield* group.readSnapshot(signal);

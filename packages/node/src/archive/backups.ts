@@ -1,4 +1,4 @@
-import type { ResourceHeader, SnapshotPart } from '@lolraft/raft-core';
+import type { MaybePromise, ResourceHeader, SnapshotPart } from '@lolraft/raft-core';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';
@@ -26,7 +26,9 @@ export interface BackupSource {
   /** See `Backup.version`. A replay across versions needs the old code, so each version gets a backup. */
   version(): string;
   /** Whether a restore from this backup may need other code than that of this process. */
-  mayNeedOtherCode(backup: Backup): boolean;
+  mayNeedOtherCode(backup: Backup): MaybePromise<boolean>;
+  /** See `AppComparison.replayBuild`. */
+  replayBuild?(): string | undefined;
   /** See `ReplayStart.keptAt`. */
   keptAt(): number;
 }
@@ -50,6 +52,8 @@ export class Backups {
   /** Bytes of log since the newest backup, less those that `LogUpload` had counted at the audit. */
   #logBytes = 0;
   #gapAt = -Infinity;
+  /** The last backup of this term. The `replayBuild` of another leader's backup is not known. */
+  #taken: { readonly name: string; readonly replayBuild: string | undefined } | undefined;
 
   constructor(deps: ArchiveDeps, source: BackupSource, log: LogUpload | undefined, onDivergence: () => void) {
     this.#onDivergence = onDivergence;
@@ -61,7 +65,7 @@ export class Backups {
   async step(): Promise<void> {
     if (this.#log?.hasGap === true || performance.now() >= this.#nextAuditAt) await this.#runAudit();
     if (!this.#isBroken && performance.now() - this.#gapAt > GAP_NOTICE) this.#deps.report.set('gap');
-    if (this.#isDue()) {
+    if (await this.#isDue()) {
       const logBytes = this.#log?.bytes ?? 0;
       this.#backups = [await this.#take(), ...this.#backups];
       this.#logBytes = -logBytes;
@@ -71,7 +75,7 @@ export class Backups {
     if (newest.name !== this.verified?.name) await this.#verify(newest);
   }
 
-  #isDue(): boolean {
+  async #isDue(): Promise<boolean> {
     const [newest] = this.#backups;
     if (newest?.version !== this.#source.version() || this.#isBroken) return true;
     // A wrong clock may have dated it in the future.
@@ -79,8 +83,8 @@ export class Backups {
     return (
       age >= this.#deps.schedule.every ||
       newest.index < this.#source.keptAt() ||
-      (this.#source.mayNeedOtherCode(newest) && age >= this.#restartPause()) ||
-      this.#logBytes + (this.#log?.bytes ?? 0) > Math.max(MAX_LOG_BYTES, 2 * newest.size)
+      this.#logBytes + (this.#log?.bytes ?? 0) > Math.max(MAX_LOG_BYTES, 2 * newest.size) ||
+      (age >= this.#restartPause() && (await this.#source.mayNeedOtherCode(newest)))
     );
   }
 
@@ -124,7 +128,7 @@ export class Backups {
 
   async #take(): Promise<Backup> {
     const { archive, history, signal } = this.#deps;
-    const version = this.#source.version();
+    const [version, replayBuild] = [this.#source.version(), this.#source.replayBuild?.()];
     const [previous] = this.#backups;
     const earlier = previous?.version === SHARDS ? await readPositions(archive, previous, signal) : undefined;
     const onDivergence = this.#onDivergence;
@@ -143,6 +147,7 @@ export class Backups {
         if (shards.length > 0) await putPositions(archive, backup, shards, signal);
       }
       await archive.put(backup.name, throttled(bytes(), signal), signal);
+      this.#taken = { name: backup.name, replayBuild };
       return backup;
     } finally {
       await parts.return?.();
@@ -161,7 +166,8 @@ export class Backups {
       if (schedule.prune) await archive.delete(backup.name, signal);
       throw error;
     }
-    await markVerified(archive, backup, schedule.every, signal);
+    const replayBuild = this.#taken?.name === backup.name ? this.#taken.replayBuild : undefined;
+    await markVerified(archive, backup, schedule.every, signal, replayBuild);
     this.#setVerified(backup);
   }
 

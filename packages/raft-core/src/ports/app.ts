@@ -72,6 +72,11 @@ export interface AppComparison {
   /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
   readonly version?: () => number;
   /**
+   * @internal Defined while a replay of the log runs no code of the app. It names what else the result depends on, such
+   * as the build of SQLite.
+   */
+  readonly replayBuild?: () => string | undefined;
+  /**
    * @internal Whether all members that respond run the same code, which is known not to be deterministic. Two results
    * then make a dispute. Called at the leader for each report. Never rejects.
    */

@@ -89,5 +89,26 @@ export const ARCHIVE: readonly Mutant[] = [
     'if (named !== undefined) return undefined;',
   ),
   one('a-restart-brings-no-backup', RULE, 'backups', 'this.#source.mayNeedOtherCode(newest)', 'newest.index < 0'),
+  one(
+    'another-build-of-sqlite-brings-no-backup',
+    RULE,
+    'restart-check',
+    '(await readReplayBuild(archive, backup, signal)) !== replayBuild',
+    '(await readReplayBuild(archive, backup, signal)) === undefined',
+  ),
+  one(
+    'a-restart-hides-a-keep',
+    RULE,
+    'restart-check',
+    "?.type === 'keep') return false;",
+    "?.type === 'keep') continue;",
+  ),
+  mutantsOf('apps/raftctl/src/online')(
+    'compact-drops-a-log-that-the-archive-lacks',
+    RULE,
+    'compact-command',
+    'if (guardsArchive) await requireArchivedLog(call);',
+    'if (guardsArchive && erases) await requireArchivedLog(call);',
+  ),
   one('a-crash-loop-floods-the-archive', RULE, 'backups', 'length < free ? 0', 'length < 100 * free ? 0'),
 ];
