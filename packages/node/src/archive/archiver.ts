@@ -1,3 +1,27 @@
+/*
+ * Continuous backup (rule 27). `parts.ts` lists the objects, and `choose-history.ts` has the rule of a restore.
+ *
+ * A node is in one of three states, and `#update` moves it between them:
+ *
+ * - Idle: its group does not run.
+ * - Member: `MemberCheck` finds the history of its era, and marks its access there. A new era or group begins anew.
+ * - Leader: it knows its history, and its last entry is of its own term. It uploads the log, takes backups and prunes,
+ *   until the term ends or the history proves to have another log.
+ *
+ * What must hold, and why it does:
+ *
+ * 1. A history has one log. Only applied entries are uploaded, and those are equal on all nodes. Before a node adds
+ *    any, it compares the end of the history with its own log. So two leaders may overlap, and need no lock.
+ * 2. Each upload continues the previous one. If the entries between are lost, that is a gap: the leader reports it, and
+ *    takes a backup. `raftctl compact` waits for the upload, so that it causes none.
+ * 3. The newest verified backup and the log after it are never deleted. Other objects are deleted only after their
+ *    replacement was read back.
+ * 4. The code that runs can restore the latest state. So a backup follows a new version, a `keep`, and a restart after
+ *    which a replay may need other code; see `RestartCheck`. A crash loop delays the last kind.
+ * 5. The group never waits for the archive. A job that fails is reported and repeated, also for a broken invariant.
+ *
+ * The contents of the archive are input: they may be damaged, and other nodes change them. No assertion relies on them.
+ */
 import { type Archive, type RaftGroup, type RaftHost, type StoredState, systemClock } from '@lolraft/raft-core';
 import { waitAtMost } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
@@ -97,7 +121,7 @@ export class Archiver {
     return this.#host?.groups.get(this.#options.group as RaftGroup['id']);
   }
 
-  /** It first stores the last entries, unless that takes long. */
+  /** Uploads the last entries, for up to `FLUSH_TIMEOUT`, and stops all work. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
     this.#term?.stop.abort();
@@ -137,7 +161,7 @@ export class Archiver {
       this.#term = leads ? this.#lead(member as MemberWork, history, key as string) : undefined;
     }
     const term = this.#term;
-    // The upload outlasts the term, because the views of other nodes may be later.
+    // This upload continues after the term, because the next leader's view of the switch may be of a later entry.
     if (member !== undefined && history !== undefined && this.#switchBackup.isDue) {
       const deps = { ...this.#depsOf(member.group, member.stop), history };
       void this.#switchBackup.step(deps, term?.upload?.end !== undefined);

@@ -1,4 +1,4 @@
-import type { MaybePromise, ResourceHeader, SnapshotPart } from '@lolraft/raft-core';
+import { invariant, type MaybePromise, type ResourceHeader, type SnapshotPart } from '@lolraft/raft-core';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';
@@ -71,7 +71,8 @@ export class Backups {
       this.#logBytes = -logBytes;
       this.#isBroken = false;
     }
-    const [newest] = this.#backups as [Backup];
+    const [newest] = this.#backups;
+    invariant(newest !== undefined, 'a history without a backup gets one');
     if (newest.name !== this.verified?.name) await this.#verify(newest);
   }
 
@@ -88,7 +89,7 @@ export class Backups {
     );
   }
 
-  /** It follows from the archive, because a node in a crash loop remembers nothing. */
+  /** The least age of the last backup before a restart causes one. It is derived from the archive, to outlast crashes. */
   #restartPause(): number {
     const { free, min, max } = RESTART_BACKOFF;
     const period = Math.min(DAY, this.#deps.schedule.every);

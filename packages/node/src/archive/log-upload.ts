@@ -1,4 +1,4 @@
-import { CorruptionError, EntryBatch } from '@lolraft/raft-core';
+import { CorruptionError, EntryBatch, invariant } from '@lolraft/raft-core';
 import type { ArchiveDeps } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
 import { type Backup, endOf, lastSegments, listBackups, type Segment } from './parts.js';
@@ -109,6 +109,7 @@ export class LogUpload {
         this.hasGap = true;
         continue;
       }
+      invariant(runs[0]?.first === this.end + 1, 'an upload continues the previous one');
       const segment = await putSegment(archive, history, runs, signal);
       if (!signal.aborted) report.newestEntry = segment;
       this.end = Math.max(this.end, segment.index);

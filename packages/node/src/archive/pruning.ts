@@ -1,3 +1,4 @@
+import { invariant } from '@lolraft/raft-core';
 import type { ArchiveDeps } from './deps.js';
 import { deleteAll, mergeSegments } from './merge.js';
 import { type Backup, listBackups, listSegments, type Segment, SHARDS } from './parts.js';
@@ -62,6 +63,7 @@ export class Pruning {
     const backups = listed.map((backup) => ({ ...backup, every: marks.get(markKey(backup))?.every }));
     const retained = retainedBackups(backups, verified, schedule, Date.now());
     const kept = new Set(retained.map(markKey));
+    invariant(kept.has(markKey(verified)), 'the verified backup is retained');
     for (const backup of backups.toReversed())
       if (!kept.has(markKey(backup))) await archive.delete(backup.name, signal);
     for (const [key, { name }] of marks) if (!kept.has(key)) await archive.delete(name, signal);

@@ -1,6 +1,7 @@
 import { isTransferring } from '../../consensus/election/transfer.js';
 import { isVoter } from '../../consensus/quorum.js';
 import { EntryKind } from '../../model/entry.js';
+import { invariant } from '../../model/errors.js';
 import { PeerTopic } from '../../model/messages.js';
 import { type Check, decodeCheck, type Digest, encodeCheck, hasSupport, type Round } from './check-entry.js';
 import { type ComparisonDeps, followsLeader, intervalOf } from './deps.js';
@@ -157,7 +158,8 @@ export class CheckWriter {
 
   #collect(rounds: Collection['rounds']): Collection {
     const { group, host, consensus } = this.#deps;
-    const { configuration, identity, options, copiedAt } = consensus.state;
+    const { configuration, identity, options, copiedAt, leadership } = consensus.state;
+    invariant(leadership !== undefined, 'only a leader collects votes');
     const [{ mark }] = rounds;
     const own = rounds.flatMap(({ digests }) => digests);
     const isCollected = ({ kind }: Digest): boolean => own.some((digest) => digest.kind === kind);

@@ -1,3 +1,30 @@
+/*
+ * The comparison of replicas (rule 23).
+ *
+ * The leader appends a *mark*, at which each replica ends its digests. It collects those of the voters, and appends a
+ * *report*: the digests that all must have, each with its support. A replica compares itself when it applies the report.
+ *
+ * A replica is in one of three states, which `Divergence` holds:
+ *
+ * - Agreeing: it has no alarm.
+ * - Warning: it may differ, but serves. The report's support was not in `BINDING`, or the replica may not stop.
+ * - Stopped: it differs from a binding digest, or `keep` has chosen another node. It applies and serves nothing, but
+ *   reads its log for a decision. It is repaired from a peer's snapshot if a majority confirms the report, or another
+ *   node is kept. It resumes with a warning if it is kept itself, a report is disputed, or repair is switched off.
+ *
+ * Apart from these, a replica whose app could not apply an entry serves nothing; see `Divergence.unappliedIndex`.
+ *
+ * What must hold, and why it does:
+ *
+ * 1. Equal results give equal digests. Those depend only on the log and the results, and snapshots store them.
+ * 2. Only a binding support stops a replica, and only `majority` or `keep` replaces its state. Clients have the
+ *    leader's results, and a repair must not lose those.
+ * 3. A restart hides no difference. No snapshot passes a report that the replica has not compared, so the replay finds
+ *    the difference again. One that a replay could not find is stored in the notes.
+ * 4. Only a leader collects votes and appends checks. A replica runs one scan at a time, at the end of a batch.
+ *
+ * Votes, reports and the digests in snapshots come from peers, perhaps of other builds. No assertion relies on them.
+ */
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { UnavailableError } from '../../model/errors.js';
 import { PeerTopic } from '../../model/messages.js';

@@ -1,4 +1,5 @@
 import { backoff } from '../../internal/backoff.js';
+import { invariant } from '../../model/errors.js';
 import type { DivergenceStatus } from '../../model/service.js';
 import { snapshotOwnerPath } from '../../ports/snapshot-names.js';
 import { asRaftError } from '../calls/call-errors.js';
@@ -105,6 +106,7 @@ export class Divergence {
   stop(finding: Finding, foundAt?: number): void {
     const { consensus, applier, host } = this.#deps;
     const { index, mark, support } = finding;
+    invariant(BINDING.includes(support), 'only a binding support stops a replica');
     this.#readTo = consensus.state.divergence?.needed ?? applier.applied;
     this.#deps.step({ type: 'diverged', now: host.now(), index, mark, expected: BINDING.indexOf(support), foundAt });
     void this.#stopped(finding);

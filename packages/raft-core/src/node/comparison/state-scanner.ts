@@ -1,4 +1,5 @@
 import { TimeSlicer } from '../../internal/time-slicer.js';
+import { invariant } from '../../model/errors.js';
 import type { SnapshotSource } from '../../ports/app.js';
 import { type Digest, digestOf, type Round } from './check-entry.js';
 import type { ComparisonDeps } from './deps.js';
@@ -53,6 +54,7 @@ export class StateScanner {
 
   /** Takes the view at once, so the app must be idle. */
   begin(at: Round, takeView: () => SnapshotSource, isUrgent: () => boolean): void {
+    invariant(this.running === undefined, 'a replica runs one scan at a time');
     const { app, group, host } = this.#deps;
     const { comparison } = app;
     const [startedAt, version, order] = [host.now(), comparison?.version?.(), comparison?.keyOrder?.digest()];
