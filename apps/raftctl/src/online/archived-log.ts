@@ -22,7 +22,7 @@ export async function hasArchivedLog(call: OnlineCall): Promise<boolean> {
   return namedGroup === DEFAULT_GROUP || !(await findAllGroups(client, endpoints)).running.has(DEFAULT_GROUP);
 }
 
-/** Waits until the archive has all entries that the leader has applied by now. @returns why it has not, at a timeout. */
+/** Waits until the archive has all entries that the leader has applied by now. @returns the cause of a timeout. */
 export async function awaitArchivedLog(call: OnlineCall): Promise<string | undefined> {
   const startedAt = performance.now();
   for (;;) {

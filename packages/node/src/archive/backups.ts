@@ -89,7 +89,7 @@ export class Backups {
     );
   }
 
-  /** The least age of the last backup before a restart causes one. It is derived from the archive, to outlast crashes. */
+  /** The least age of the last backup before a restart causes one. It counts backups, to outlast crashes. */
   #restartPause(): number {
     const { free, min, max } = RESTART_BACKOFF;
     const period = Math.min(DAY, this.#deps.schedule.every);

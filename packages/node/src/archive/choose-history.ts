@@ -108,7 +108,7 @@ function covers(history: History, limits: Point): boolean {
  */
 function meaningsOf(chain: readonly History[], limits: Point, isExact: boolean): History[] {
   const begun = chain.filter((each) => hasBegun(each, limits));
-  const newest = begun[0] ?? (chain[0] as History);
+  const newest = (begun[0] ?? chain[0]) as History;
   if (isExact) return [newest];
   const covering = begun.filter((each) => covers(each, limits));
   if (limits.index < Infinity) return covering.length > 0 ? covering : [newest];

@@ -2,7 +2,7 @@
  * The comparison of replicas (rule 23).
  *
  * The leader appends a *mark*, at which each replica ends its digests. It collects those of the voters, and appends a
- * *report*: the digests that all must have, each with its support. A replica compares itself when it applies the report.
+ * *report*: the digests that all must have, each with its support. A replica compares itself as it applies that.
  *
  * A replica is in one of three states, which `Divergence` holds:
  *
