@@ -155,7 +155,9 @@ for (const storage of STORAGE_NAMES)
         const none = await ctl('log', 'dump', path.join(folder, 'nothing'));
         expect(none.code).to.equal(1);
         expect(none.err).to.match(/does not exist/);
-        expect((await ctl('log', 'skip', folder, '1', '--yes')).err).to.match(/holds no store|is not empty/);
+        expect((await ctl('log', 'skip', folder, '1', '--unchecked', '--yes')).err).to.match(
+          /holds no store|is not empty/,
+        );
         expect(await readdir(folder)).to.have.members(['n1', 'n2', 'n3']);
       });
 
@@ -171,26 +173,39 @@ for (const storage of STORAGE_NAMES)
         const failures = (): string[] => cluster.running.flatMap((node) => node.group('main').status().failure ?? []);
         await until(() => failures().length >= 2, 'a majority has stopped at it');
         const [failure = ''] = failures();
-        const [, index = ''] = /at index (\d+)/.exec(failure) ?? [];
+        const [, index = '', checksum = ''] = /at index (\d+) \(checksum (\w+)\)/.exec(failure) ?? [];
+        const checked = ['--checksum', checksum];
         await stopAll();
 
-        const noop = await ctl('log', 'skip', cluster.directory('n1'), '2', '--yes');
+        const refusal = async (id: string, ...args: string[]): Promise<string> => {
+          const { code, err } = await ctl('log', 'skip', cluster.directory(id), ...args, '--yes');
+          expect(code, err).to.equal(2);
+          return err;
+        };
+        const good = String((await dump('n1')).find(({ kind }) => kind === 'command')?.index);
+        for (const id of ['n1', 'n2', 'n3']) {
+          expect(await refusal(id, good, ...checked)).to.include('has another checksum');
+          expect(await refusal(id, index)).to.match(/has no record.*--checksum.*--unchecked/);
+        }
+        expect(await refusal('n1', index, '--checksum', '12')).to.include('8 hexadecimal digits');
+        const noop = await ctl('log', 'skip', cluster.directory('n1'), '2', ...checked, '--yes');
         expect(noop.code).to.equal(2);
         expect(noop.err).to.match(/entry 2 is a no-op: only a command can be skipped/);
         const prompting = testTerminal(['no']);
-        expect(await cluster.ctl(['log', 'skip', cluster.directory('n1'), index], prompting)).to.include({
+        expect(await cluster.ctl(['log', 'skip', cluster.directory('n1'), index, ...checked], prompting)).to.include({
           code: 1,
           out: '',
         });
         expect(prompting.err.join('\n')).to.match(/on EVERY member/);
-        expect((await ctl('log', 'skip', cluster.directory('n1'), index)).err).to.match(/confirmed.*--yes/);
+        expect((await ctl('log', 'skip', cluster.directory('n1'), index, ...checked)).err).to.match(/confirmed.*--yes/);
         const before = await dump('n1', '--payload');
         const record = path.join(cluster.directory('n2'), 'state/main/running-call.json');
         await mkdir(path.dirname(record), { recursive: true });
         await writeFile(record, JSON.stringify([{ cause: 'crashed', code: '', what: 'x', group: 'main', index: 1 }]));
+        expect(await refusal('n2', index, '--unchecked')).to.include('skip entry 1 with --group main');
 
         for (const id of ['n1', 'n2', 'n3']) {
-          const { code, out, err } = await ctl('log', 'skip', cluster.directory(id), index, '--yes');
+          const { code, out, err } = await ctl('log', 'skip', cluster.directory(id), index, ...checked, '--yes');
           expect(err.includes('has stopped during x, which is not skipped')).to.equal(id === 'n2');
           expect(code, err).to.equal(0);
           expect(out).to.match(/does nothing now; the original, a command of 6 bytes, is in .*skipped-main-\d+\.entry/);
@@ -214,7 +229,7 @@ for (const storage of STORAGE_NAMES)
             ...(each.payload === 'poison' ? { kind: 'no-op', session: 0, sequence: 0, payload: '' } : {}),
           })),
         );
-        const again = await ctl('log', 'skip', cluster.directory('n1'), index, '--yes');
+        const again = await ctl('log', 'skip', cluster.directory('n1'), index, ...checked, '--yes');
         expect(again.err).to.match(/is a no-op: only a command can be skipped/);
 
         await Promise.all(['n1', 'n2', 'n3'].map((id) => cluster.resume(id, clusterId)));
@@ -243,7 +258,7 @@ for (const storage of STORAGE_NAMES)
             ...(first ?? entry),
             payload: Buffer.from('one, with a later date'),
           }));
-          const { code, out, err } = await ctl('log', 'skip', directory, String(one), '--yes');
+          const { code, out, err } = await ctl('log', 'skip', directory, String(one), '--unchecked', '--yes');
           expect(code, err).to.equal(0);
           expect(out.split('\n').at(-1)).to.equal(`nor do its copies, which its client had sent again: ${three}`);
         }
@@ -268,7 +283,9 @@ for (const storage of STORAGE_NAMES)
       it('skip: the later reports of the comparison, so that a replay does not differ from them', async () => {
         const { clusterId, leader, before, index } = await stopWithReport();
         for (const id of ['n1', 'n2', 'n3'])
-          expect((await ctl('log', 'skip', cluster.directory(id), String(index), '--yes')).code).to.equal(0);
+          expect(
+            (await ctl('log', 'skip', cluster.directory(id), String(index), '--unchecked', '--yes')).code,
+          ).to.equal(0);
         const after = await dump(leader, '--payload');
         const cleared = before.filter(({ kind, payload }, i) => kind === 'no-op' && payload !== after[i]?.payload);
         expect(cleared).to.have.length.above(0);
@@ -281,7 +298,7 @@ for (const storage of STORAGE_NAMES)
       it('skip: keeps the command if it is interrupted, and finishes if it is repeated', async () => {
         const { clusterId, leader, index } = await stopWithReport();
         const skip = (id: string): Promise<CommandResult> =>
-          ctl('log', 'skip', cluster.directory(id), String(index), '--yes');
+          ctl('log', 'skip', cluster.directory(id), String(index), '--unchecked', '--yes');
         await writeFile(path.join(cluster.directory(leader), `skipped-main-${index}.entry`), '');
 
         // Each call fails at its first write after one that has changed an entry.
@@ -332,7 +349,7 @@ for (const storage of STORAGE_NAMES)
         };
         syncBuiltinESMExports();
         try {
-          const flags = ['--yes', '--backup', path.join(backups, 'entry')];
+          const flags = ['--unchecked', '--yes', '--backup', path.join(backups, 'entry')];
           expect((await ctl('log', 'skip', cluster.directory('n1'), String(command?.index), ...flags)).code).to.equal(
             1,
           );
@@ -355,6 +372,7 @@ for (const storage of STORAGE_NAMES)
           'skip',
           cluster.directory('n1'),
           String(command?.index),
+          '--unchecked',
           '--yes',
           '--backup',
           file,

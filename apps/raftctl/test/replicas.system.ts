@@ -45,7 +45,7 @@ for (const storage of STORAGE_NAMES)
       const verified = await cluster.json<{ groups: object[] }>(['log', 'verify', directory, '--group', 'main']);
       expect(verified.groups[0]).to.include({ group: 'main', replica: 7, votedFor: 'n2.7' });
       expect((await cluster.ctl(['log', 'dump', directory])).out).to.match(/^group main \(replica 7\):/);
-      await cluster.json(['log', 'skip', directory, String(index), '--yes']);
+      await cluster.json(['log', 'skip', directory, String(index), '--unchecked', '--yes']);
       expect((await cluster.resume('n2', clusterId)).listGroups()[0]).to.include({ id: 'main', replica: 7 });
       await cluster.stop('n2');
 

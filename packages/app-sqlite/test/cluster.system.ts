@@ -307,12 +307,13 @@ describe('nodes with SQLite', function () {
     await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     await client.commands.sql(ADD);
     const endless = failure(client.commands.sql(`${numbers(1e18)} INSERT INTO t (v) SELECT count(*) FROM n`));
-    const blocked = /the command sql at index (\d+) has blocked/;
+    const blocked = /the command sql at index (\d+) \(checksum (\w+)\) has blocked/;
     await cluster.logged(blocked);
     await cluster.stop('n1');
     await client.close();
     await endless;
-    await raftctl('log', 'skip', cluster.path('n1'), blocked.exec(cluster.output)![1]!, '--yes');
+    const [, index = '', checksum = ''] = blocked.exec(cluster.output)!;
+    await raftctl('log', 'skip', cluster.path('n1'), index, '--checksum', checksum, '--yes');
     expect(await (await cluster.start('n1')).commands.sql(ADD)).to.deep.equal([[2]]);
   });
 });

@@ -15,7 +15,7 @@ async function noticeOfWait(state: 'S' | 'D'): Promise<string | undefined> {
   const limits = { grace: Infinity, maxGrowth: Infinity, canInspect: false };
   const workerData: ThreadData = {
     cells,
-    index: new Float64Array(1),
+    entry: Float64Array.of(0, -1),
     cell: CELL,
     causes: CAUSES,
     statistics,

@@ -94,3 +94,4 @@ export type { ThreadCall, ThreadCaller, ThreadMethod, ThreadSender } from './por
 export type { LeadershipControl, SuccessorPolicy } from './ports/leadership.js';
 export type { ErasureStep } from './model/service.js';
 export type { ErasureContext } from './ports/durable-state.js';
+export { entryName } from './model/entry-name.js';

@@ -53,7 +53,9 @@ describe('raftctl and a declared app', function () {
       .split('\n')
       .map((line) => JSON.parse(line) as { index: number; kind: string });
     const index = entries.findLast(({ kind }) => kind === 'command')?.index;
-    expect((await raftctl('log', 'skip', folder, String(index), '--yes')).stdout).to.include('it fired a timer');
+    expect((await raftctl('log', 'skip', folder, String(index), '--unchecked', '--yes')).stdout).to.include(
+      'it fired a timer',
+    );
 
     await using node = await run();
     expect(await node.status()).to.include({ timers: 0, failures: 1 });

@@ -166,8 +166,12 @@ describe('operating an app that replicates changes', function () {
     // The node's own `close` would take a snapshot, which covers the entries.
     await node.raft.close();
     await cluster.stop('n1');
-    const skip = (index: number): Promise<string> => raftctl('log', 'skip', cluster.path('n1'), index, '--yes');
+    const skip = (index: number): Promise<string> =>
+      raftctl('log', 'skip', cluster.path('n1'), index, '--unchecked', '--yes');
     await rejects(skip(first), new RegExp(`later changes depend on it \\(1, up to entry ${last}\\)`));
+    const skipLast = (...flags: string[]) => raftctl('log', 'skip', cluster.path('n1'), last, '--yes', ...flags);
+    await rejects(skipLast(), /has no record/);
+    await rejects(skipLast('--checksum', '00000000'), /has another checksum/);
     await skip(last);
     const restarted = await deploy(app);
     await restarted.commands.add(3);

@@ -1,4 +1,4 @@
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { type Calls, lazy } from '../command.js';
 
 const HELP = `
@@ -8,6 +8,7 @@ dump and verify change no data. With RocksDB, they move its write-ahead log into
 
 const SKIP_HELP = `
 Stop all members, and run this on each with the same index before you start any. If it is interrupted, run it again.
+With --checksum, a wrong group or index is refused. Without it, the member must have recorded that it stopped there.
 It also replaces the client's retries of the command, and the later reports of the comparison of replicas.
 If the entry fires a timer of a declared app, that timer is recorded as a failure.
 With replicate: 'changes', the timer fires again, and an entry that other changes follow is refused. Begin with the
@@ -42,6 +43,13 @@ export function logCommand(calls: Calls): Command {
         )
         .argument('<dir>', 'data directory')
         .argument('<index>', 'index of the entry, as the node said when it stopped')
+        .option('--checksum <hex>', 'checksum of the entry, which the node has printed with its index')
+        .addOption(
+          new Option(
+            '--unchecked',
+            'skip without a checksum, even if this member has no record of the entry',
+          ).conflicts('checksum'),
+        )
         .option(
           '--backup <file>',
           'file to save the old entry to (default: skipped-GROUP-INDEX.entry in the directory)',

@@ -24,6 +24,8 @@ import { STATE_FOLDER } from './checkpoint-files.js';
 
 export interface SkipFlags {
   readonly backup?: string;
+  readonly checksum?: string;
+  readonly unchecked?: true;
   readonly yes?: true;
 }
 
@@ -48,10 +50,11 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   const { terminal, options } = call;
   const index = wholeNumber(indexText, 'the index');
   const group = groupId(call.namedGroup ?? DEFAULT_GROUP);
+  const checksum = options.checksum === undefined ? undefined : parseChecksum(options.checksum);
   const incidents = new Incidents(path.join(directory, STATE_FOLDER, DEFAULT_GROUP), (line) =>
     terminal.note(`raftctl: ${line}`),
   );
-  refuseOtherEntry(incidents, group, index);
+  checkRecord(incidents, group, index, options);
   for (const line of WARNING) terminal.note(`raftctl: ${line}`);
   if (options.yes !== true && !(await call.confirm(`skip entry ${index} of group ${group}? [y/N] `, '--yes'))) {
     terminal.note('raftctl: nothing was changed');
@@ -66,7 +69,9 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   await format.replaceEntry(directory, stored, index, async (entry) => {
     if (entry.kind !== EntryKind.Command)
       throw new InvalidArgumentError(`entry ${index} is a ${kindName(entry.kind)}: only a command can be skipped`);
-    await writeBackup(backup, entry);
+    const packed = EntryBatch.pack(index, entry.term, entry.time, [entry]);
+    if (checksum !== undefined && packed.checksum(index) !== checksum) throw otherChecksumError(group, index);
+    await writeBackup(backup, packed.bytes);
     skipped = entry;
     return entry;
   });
@@ -93,14 +98,38 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   return EXIT.ok;
 }
 
-/** An earlier entry, or that of another group with the same index, is an acknowledged write. */
-function refuseOtherEntry(incidents: Incidents, group: GroupId, index: number): void {
+function parseChecksum(text: string): number {
+  if (/^[\da-f]{8}$/i.test(text)) return Number.parseInt(text, 16);
+  throw new InvalidArgumentError(`the checksum must be 8 hexadecimal digits, not ${JSON.stringify(text)}`);
+}
+
+/**
+ * Compares the entry with the member's record of the call that has stopped it. A checksum makes the record needless,
+ * except that a node also prints the checksum of an earlier command that was only slow.
+ */
+function checkRecord(incidents: Incidents, group: GroupId, index: number, { checksum, unchecked }: SkipFlags): void {
   const last = incidents.read().at(-1);
-  if (last?.group !== undefined && (last.group === group ? index < last.index : index === last.index))
+  if (last?.group === undefined || last.index === 0) {
+    if (checksum !== undefined || unchecked === true) return;
+    throw new InvalidArgumentError(
+      `this member has no record that entry ${index} of group ${group} has stopped it: add --checksum, which a node ` +
+        'has printed with the index. If none has, add --unchecked: a wrong group or index then drops a good write',
+    );
+  }
+  const isOther = last.group !== group || last.index !== index;
+  if (checksum === undefined ? isOther : last.group === group && index < last.index)
     throw new InvalidArgumentError(
       `this node has stopped during ${last.what}: skip entry ${last.index} with --group ${last.group}. ` +
         `To skip another one anyway, delete ${String(incidents.file)}`,
     );
+}
+
+/** The message omits the entry's own checksum, so that it is not copied into the next call. */
+function otherChecksumError(group: GroupId, index: number): InvalidArgumentError {
+  return new InvalidArgumentError(
+    `entry ${index} of group ${group} has another checksum: take the group, index and checksum from one line of a ` +
+      "node's log. If another member has accepted exactly these, this one lacks the entry, and needs no change",
+  );
 }
 
 /** The name under which the directory has its replica of a group; the group's id if it has none. */
@@ -154,8 +183,7 @@ async function dependentsOf(
 }
 
 /** Saves the entry as it was stored. @throws {LocalFileError} if the file has other contents, or cannot be written. */
-async function writeBackup(file: string, { index, term, time, ...proposal }: Entry): Promise<void> {
-  const { bytes } = EntryBatch.pack(index, term, time, [proposal]);
+async function writeBackup(file: string, bytes: Uint8Array): Promise<void> {
   try {
     // An interrupted call leaves the backup, or the start of it.
     const found = await stat(file).catch(() => undefined);

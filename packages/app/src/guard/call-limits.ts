@@ -46,7 +46,7 @@ interface RunningCall extends WatchedCall {
 }
 
 interface CallLimitsDeps {
-  readonly host: Pick<AppHost, 'node' | 'group' | 'signal' | 'threadCalls'>;
+  readonly host: Pick<AppHost, 'node' | 'group' | 'signal' | 'threadCalls' | 'entryChecksum'>;
   readonly limits: CheckedTimeLimits;
   readonly incidents: Incidents;
 }
@@ -62,13 +62,15 @@ export class CallLimits {
   /** What the watchdog's thread has got. */
   #peers: Peers = { id: this.#watchdog.newId(), calls: [] };
   #currentCalls: (() => Peers['calls']) | undefined;
+  #checksumOf: AppHost['entryChecksum'];
 
   constructor({ host, limits, incidents }: CallLimitsDeps) {
     this.#deps = { node: host.node, group: host.group, limits, incidents };
     this.#currentCalls = host.threadCalls?.(NOTICE);
+    this.#checksumOf = host.entryChecksum?.bind(host);
     // The schemas and the thread outlive the node, and must keep neither it nor its keys.
     onAbort(host.signal, () => {
-      this.#currentCalls = undefined;
+      this.#currentCalls = this.#checksumOf = undefined;
       this.#setPeers([]);
     });
   }
@@ -84,7 +86,8 @@ export class CallLimits {
     const { kind, index = outer?.index ?? 0 } = limited;
     const subject = this.#subjectOf(limited);
     const mayFail = KINDS[kind].limit !== undefined;
-    const call: RunningCall = { subject, index, input: mayFail ? hashOfInput(limited) : 0, error: undefined };
+    const checksum = this.#checksumOf?.(index);
+    const call: RunningCall = { subject, index, checksum, input: mayFail ? hashOfInput(limited) : 0, error: undefined };
     if (mayFail) this.#throwIfRefused(call);
     const hasLimit = subject.limit !== Infinity;
     if (hasLimit) this.#setPeers(this.#currentCalls?.());

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
+import { entryName } from '@lolraft/raft-core/internal';
 import { errorMessage } from '../errors.js';
 import { describeCall } from './call-kinds.js';
 
@@ -14,6 +15,8 @@ export interface Incident {
   /** A hash of the input. */
   readonly input: number;
   readonly index: number;
+  /** That of the entry at `index`, if the call has applied it. */
+  readonly checksum?: number | undefined;
   /** Milliseconds since 1970. */
   readonly date: number;
   /** That of the call's error. */
@@ -170,6 +173,6 @@ export function parseCode(code: string): { readonly kind: string; readonly name:
   return { kind, name: words.slice(0, -1).join(' ') };
 }
 
-export function describeEnd({ what, index }: Incident): string {
-  return `the previous process has ended during ${what}${index === 0 ? '' : ` at index ${index}`}`;
+export function describeEnd({ what, index, checksum }: Incident): string {
+  return `the previous process has ended during ${what}${index === 0 ? '' : ` at ${entryName(index, checksum)}`}`;
 }

@@ -55,13 +55,16 @@ export interface WatchedCall {
   readonly subject: Subject;
   /** 0 for a query. */
   readonly index: number;
+  /** See `Incident.checksum`. */
+  readonly checksum?: number | undefined;
   /** See `Incident.input`. */
   readonly input: number;
 }
 
 export interface ThreadData {
   readonly cells: Int32Array;
-  readonly index: Float64Array;
+  /** The index of the running call's entry, and its checksum or -1. */
+  readonly entry: Float64Array;
   readonly cell: typeof CELL;
   readonly causes: typeof CAUSES;
   /** Milliseconds beyond its limit after which a call ends the process. */
@@ -75,8 +78,10 @@ export interface ThreadData {
 }
 
 /** Writes to standard error, because the log may need the event loop. */
-export function printCall({ subject, index }: WatchedCall, text: string, frames = ''): void {
-  const line = `${subject.node}: ${subject.what}${index === 0 ? '' : ` at index ${index}`} ${text}`;
+export function printCall({ subject, index, checksum }: WatchedCall, text: string, frames = ''): void {
+  // As `entryName`, which the thread cannot import.
+  const suffix = checksum === undefined ? '' : ` (checksum ${checksum.toString(16).padStart(8, '0')})`;
+  const line = `${subject.node}: ${subject.what}${index === 0 ? '' : ` at index ${index}${suffix}`} ${text}`;
   try {
     process.getBuiltinModule('node:fs').writeSync(2, `${line}: see docs/bugs.md${frames}\n`);
   } catch {
@@ -92,7 +97,8 @@ export function recordCall(call: WatchedCall, cause: Incident['cause'] | undefin
   try {
     if (cause === undefined) fs.rmSync(file, { force: true });
     else {
-      const incident: Incident = { group, what, code, cause, index: call.index, input: call.input, date: Date.now() };
+      const { index, checksum, input } = call;
+      const incident: Incident = { group, what, code, cause, index, checksum, input, date: Date.now() };
       fs.mkdirSync(process.getBuiltinModule('node:path').dirname(file), { recursive: true, mode: 0o700 });
       fs.writeFileSync(file, JSON.stringify(earlier.concat(incident)), { mode: 0o600 });
     }
@@ -132,7 +138,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   /** A call is rarely the cause of a wait, as for a processor or a disk. But an endless wait must end too. */
   const WAIT_WEIGHT = 0.1;
   const threads = process.getBuiltinModule('node:worker_threads');
-  const { cells, index, cell, causes, grace, maxGrowth, canInspect, statistics } = threads.workerData as ThreadData;
+  const { cells, entry, cell, causes, grace, maxGrowth, canInspect, statistics } = threads.workerData as ThreadData;
   const buffer = Buffer.alloc(1_024);
   const subjects = new Map<number, Subject>();
   const peers = new Map<number, Peers['calls']>();
@@ -209,7 +215,9 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   function follow(): void {
     if (call === undefined) {
       const subject = subjects.get(Atomics.load(cells, cell.subject));
-      const seen = subject && { subject, index: index[0] as number, input: Atomics.load(cells, cell.input) };
+      const [index = 0, checksum = -1] = entry;
+      const input = Atomics.load(cells, cell.input);
+      const seen = subject && { subject, index, checksum: checksum < 0 ? undefined : checksum, input };
       if (seen === undefined || Atomics.load(cells, cell.running) !== serial) return;
       // A full heap ends the process without a warning.
       record((call = seen), 'crashed', print);

@@ -36,7 +36,7 @@ export type Excess = 'time' | 'memory';
 export class Watchdog {
   static #instance: Watchdog | undefined;
   readonly #cells = new Int32Array(new SharedArrayBuffer(4 * Object.keys(CELL).length));
-  readonly #index = new Float64Array(new SharedArrayBuffer(8));
+  readonly #entry = new Float64Array(new SharedArrayBuffer(16));
   readonly #inspector = process.features.inspector ? process.getBuiltinModule('node:inspector') : undefined;
   #thread: Worker | undefined;
   #ids = 0;
@@ -68,7 +68,7 @@ export class Watchdog {
   #startThread(): Worker {
     const workerData: ThreadData = {
       cells: this.#cells,
-      index: this.#index,
+      entry: this.#entry,
       cell: CELL,
       causes: CAUSES,
       grace: STUCK_GRACE,
@@ -110,7 +110,8 @@ export class Watchdog {
     cells[CELL.input] = call.input;
     // A breakpoint must not fail its call.
     cells[CELL.isDebugged] = call.subject.limit !== Infinity && this.#inspector?.url() !== undefined ? 1 : 0;
-    this.#index[0] = call.index;
+    this.#entry[0] = call.index;
+    this.#entry[1] = call.checksum ?? -1;
     cells[CELL.latest] = this.#serial = (this.#serial % 2 ** 29) + 1;
     this.#call = call;
     Atomics.store(cells, CELL.running, this.#serial);

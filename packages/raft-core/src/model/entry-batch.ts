@@ -192,6 +192,11 @@ export class EntryBatch {
     return this.#view.getUint16(this.#at(index) + 10, true);
   }
 
+  /** @internal The stored CRC-32C. It covers the index, the term and the session too, and is equal on all members. */
+  checksum(index: number): number {
+    return this.#view.getUint32(this.#at(index) + 4, true);
+  }
+
   /** Bytes of one entry, header included. */
   sizeOf(index: number): number {
     return this.#view.getUint32(this.#at(index), true);

@@ -1,3 +1,4 @@
+import { entryName } from './entry-name.js';
 import { errorMessage } from '../internal/error-message.js';
 import { warnOnce } from '../internal/warn-once.js';
 import { copyBytes } from './copy-bytes.js';
@@ -505,8 +506,9 @@ export class UnknownEntryError extends RaftError {
 /** The app threw from `apply` or `install`: its group has stopped on this node at `index`. */
 export class AppFailedError extends RaftError {
   readonly index: number;
-  constructor(index: number, cause: unknown) {
-    super('APP_FAILED', `the app failed at index ${index}: ${errorMessage(cause)}`, {
+  /** @param checksum That of the entry, for `raftctl log skip`. The node adds it if `apply` has thrown. */
+  constructor(index: number, cause: unknown, checksum?: number) {
+    super('APP_FAILED', `the app failed at ${entryName(index, checksum)}: ${errorMessage(cause)}`, {
       outcome: 'unknown',
       cause,
     });

@@ -86,6 +86,9 @@ export interface AppHost {
    */
   logStatus?(): { readonly commitIndex: number; readonly clusterVersion: number; readonly replaysAfter: number };
 
+  /** @internal The checksum of an entry, while the app applies it. */
+  entryChecksum?(index: number): number | undefined;
+
   /** @internal The log time that an entry would get now. If this node does not lead: that of its last entry. */
   readonly logTime?: (() => number) | undefined;
 

@@ -15,18 +15,25 @@ const [HANGS = '', CRASHES = ''] = BLOCKS.find(({ language }) => language === 't
 
 type Service = Awaited<ReturnType<typeof startService<'calls'>>>;
 
-/** Sends a bad command, and stops its client once a majority has printed the line of the page. Returns its index. */
-async function indexOf(service: Service, name: 'loop' | 'allocate', line: string): Promise<string> {
+interface NamedEntry {
+  readonly index: string;
+  readonly checksum: string;
+}
+
+/** Sends a bad command, and stops its client once a majority has printed the line of the page. */
+async function entryOf(service: Service, name: 'loop' | 'allocate', line: string): Promise<NamedEntry> {
   await using caller = connect(calls, service.cluster.addresses, { timeout: 120_000 });
   void failure(name === 'loop' ? caller.commands.loop(0) : caller.commands.allocate());
   const { cluster } = service;
-  const patternOf = (id: string) => new RegExp(line.replace('n1', id).replace('plan', name).replace('57', '(\\d+)'));
+  const pattern = line.replace('plan', name).replace('57 (checksum 9f3a61c2)', '(\\d+ \\(checksum \\w+)\\)');
+  const patternOf = (id: string) => new RegExp(pattern.replace('n1', id));
   const named = () => cluster.nodes.flatMap(({ id }) => patternOf(id).exec(cluster.log(id))?.[1] ?? []);
   // The last node may never learn that the entry is committed.
   await service.supervise(until(() => named().length > cluster.nodes.length / 2, service.output));
-  const indexes = named();
-  expect(new Set(indexes).size).to.equal(1);
-  return indexes[0]!;
+  const entries = named();
+  expect(new Set(entries).size).to.equal(1);
+  const [index = '', checksum = ''] = entries[0]!.split(' (checksum ');
+  return { index, checksum };
 }
 
 /** As the page says, such a member needs no change. */
@@ -36,12 +43,16 @@ function unlessLogEndsEarlier(error: unknown): { stdout: string } {
   throw error;
 }
 
-async function followRunbook({ cluster }: Service, index: string, group = 'main'): Promise<void> {
+async function followRunbook({ cluster }: Service, { index, checksum }: NamedEntry, group = 'main'): Promise<void> {
   const env = { ...process.env, RAFTCTL_ENDPOINTS: cluster.addresses.join() };
   const functions = `raftctl() { "${process.execPath}" "${RAFTCTL}" "$@"; }; systemctl() { echo "systemctl $1"; }`;
   for (const { text } of BLOCKS.filter(({ language }) => language === 'sh'))
     for (const { id, dataDir } of cluster.nodes.slice(0, text.startsWith('# on each node') ? undefined : 1)) {
-      const script = text.replace('INDEX', index).replace('GROUP', group).replaceAll('/var/lib/shop', dataDir);
+      const script = text
+        .replace('INDEX', index)
+        .replace('CHECKSUM', checksum)
+        .replace('GROUP', group)
+        .replaceAll('/var/lib/shop', dataDir);
       const { stdout } = await promisify(execFile)('bash', ['-ec', `${functions}\n${script}`], {
         env,
         timeout: 120_000,
@@ -57,7 +68,7 @@ describe('the runbook for a bad command in a log of calls', function () {
   it('leads from hanging nodes to a serving cluster', async () => {
     await using service = await startService('calls', ['n1', 'n2', 'n3']);
     await service.client.commands.add();
-    await followRunbook(service, await indexOf(service, 'loop', HANGS));
+    await followRunbook(service, await entryOf(service, 'loop', HANGS));
     expect(service.output()).not.to.include('the previous process has ended');
     expect(await service.client.commands.add()).to.equal(2);
   });
@@ -66,14 +77,15 @@ describe('the runbook for a bad command in a log of calls', function () {
     await using service = await startService('calls');
     await service.client.commands.add();
     const slow = service.client.commands.waitForFile(`${service.cluster.folder}/go`);
-    await service.logged(/waitForFile at index \d+ has blocked/);
+    await service.logged(/waitForFile at index \d+ .* has blocked/);
     service.cluster.file('go', '');
-    await Promise.all([slow, service.logged(/waitForFile at index \d+ has ended/)]);
-    const index = await indexOf(service, 'allocate', CRASHES);
+    await Promise.all([slow, service.logged(/waitForFile at index \d+ .* has ended/)]);
+    const entry = await entryOf(service, 'allocate', CRASHES);
     await until(() => !service.cluster.node('n1').process!.isRunning, 'the replay crashes too');
-    expect(await failure(followRunbook(service, index, 'shard-2'))).to.include('with --group main');
-    expect(await failure(followRunbook(service, String(Number(index) - 1)))).to.include(`skip entry ${index} with`);
-    await followRunbook(service, index);
+    expect(await failure(followRunbook(service, entry, 'shard-2'))).to.match(/no group .*shard-2/);
+    const earlier = { ...entry, index: String(Number(entry.index) - 1) };
+    expect(await failure(followRunbook(service, earlier))).to.include(`skip entry ${entry.index} with`);
+    await followRunbook(service, entry);
     expect(await service.client.commands.add()).to.equal(2);
   });
 });

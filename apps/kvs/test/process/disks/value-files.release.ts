@@ -151,9 +151,10 @@ describe('kvs serve and its files of values', function () {
     await fleet.kill('n1');
     for (const name of readdirSync(folder)) writeFileSync(path.join(folder, name), 'x', { flag: 'r+' });
     const failing = await fleet.launch('n1');
-    const failure = /the app failed at index (\d+)/;
+    const failure = /the app failed at index (\d+) \(checksum (\w+)\)/;
     await until(() => failing.exit !== undefined && failure.test(fleet.log('n1')), 'n1 ends');
-    execFileSync(process.execPath, [RAFTCTL, 'log', 'skip', dataDir, failure.exec(fleet.log('n1'))![1]!, '--yes'], {
+    const [, index = '', checksum = ''] = failure.exec(fleet.log('n1'))!;
+    execFileSync(process.execPath, [RAFTCTL, 'log', 'skip', dataDir, index, '--checksum', checksum, '--yes'], {
       stdio: 'pipe',
     });
     renameSync(path.join(folder, 'damaged'), path.join(folder, 'salvage'));

@@ -116,6 +116,7 @@ export class Attachment {
           replaysAfter,
         };
       },
+      entryChecksum: (index) => this.#deps.applier.checksumOf(index),
       readLog: (before, count, maxBytes) => this.#readLog(before, count, maxBytes),
       raiseClusterVersion: (version, options) =>
         this.#deps.administration.change([{ type: 'clusterVersion', version, ...options }], {}),

@@ -62,6 +62,8 @@ export class Applier {
   #replacing = false;
   #idleWaiters: (() => void)[] = [];
   #stopped = false;
+  /** The batch that the app is applying. */
+  #current: EntryBatch | undefined;
   #unfinished: PartialBatch | undefined;
   /** The entries that `ApplyObserver.limit` has left, so that they are not read again. */
   #rest: EntryBatch | undefined;
@@ -217,6 +219,14 @@ export class Applier {
     this.#notifyIdle();
   }
 
+  /** Undefined unless the app is applying that entry. */
+  checksumOf(index: number): number | undefined {
+    const batch = this.#current;
+    return batch === undefined || index < batch.firstIndex || index > batch.lastIndex
+      ? undefined
+      : batch.checksum(index);
+  }
+
   #markIdle(): void {
     this.#unfinished = undefined;
     this.#busy = false;
@@ -265,6 +275,7 @@ export class Applier {
       this.#rest = batch === entries ? undefined : entries.slice(batch.lastIndex + 1, entries.lastIndex);
       // With the checks on receive and load, this ensures that the app gets exactly the proposed bytes (rule 16).
       batch.verify();
+      this.#current = batch;
       const classified = classifyBatch(this.#sessions, batch);
       const { commands } = classified;
       const [first] = commands;
@@ -331,6 +342,7 @@ export class Applier {
       this.#fail(new Error(`apply returned ${responses.length} responses for ${commands.length} commands`));
       return;
     }
+    this.#current = undefined;
     this.#applied = batch.lastIndex;
     this.#time = batch.time(batch.lastIndex);
     // Settle the entire batch first, so that callers see a consistent session table when they are notified.
@@ -350,7 +362,12 @@ export class Applier {
   #fail(error: unknown): void {
     if (this.#stopped) return;
     this.#stopped = true;
-    this.#deps.onFailed(error instanceof RaftError ? error : new AppFailedError(this.#applied + 1, error));
+    const failure = error instanceof RaftError ? error : new AppFailedError(this.#applied + 1, error);
+    this.#deps.onFailed(
+      failure instanceof AppFailedError
+        ? new AppFailedError(failure.index, failure.cause, this.checksumOf(failure.index))
+        : failure,
+    );
   }
 }
 

@@ -68,11 +68,11 @@ describe('an app that fails', () => {
 
   it('may name the command itself', async () => {
     const own = new AppFailedError(7, new Error('broken'));
-    expect(
-      await failureOf(() => {
-        throw own;
-      }),
-    ).to.equal(own);
+    const failure = await failureOf(() => {
+      throw own;
+    });
+    expect(failure).to.be.instanceOf(AppFailedError).and.include({ index: 7, cause: own.cause });
+    expect(failure.message).to.match(/^the app failed at index 7 \(checksum [\da-f]{8}\): broken$/);
   });
 
   it('is not blamed for a log that cannot be read', async () => {

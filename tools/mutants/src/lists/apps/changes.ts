@@ -189,4 +189,18 @@ export const CHANGES: readonly Mutant[] = [
     'if (count > 0)',
     'if (count < 0)',
   ),
+  mutantsOf('apps/raftctl/src')(
+    'skip-ignores-the-checksum',
+    BASE,
+    'offline/log-skip',
+    'packed.checksum(index) !== checksum',
+    'packed.checksum(index) < 0',
+  ),
+  mutantsOf('apps/raftctl/src')(
+    'skip-needs-no-record',
+    BASE,
+    'offline/log-skip',
+    'checksum !== undefined || unchecked === true',
+    'checksum !== undefined || unchecked !== null',
+  ),
 ];
