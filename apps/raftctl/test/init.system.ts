@@ -5,6 +5,7 @@ import path from 'node:path';
 import { withAdvice } from '@lolraft/raft-client/internal';
 import {
   changeSnapshot,
+  CLUSTER_VERSION_MAX,
   type ClientTransport,
   type ProblemCheck,
   type RaftError,
@@ -16,9 +17,11 @@ import {
   StorageFullError,
   UnauthenticatedError,
   UnavailableError,
+  type VersionRange,
   waitForInit,
 } from '@lolraft/raft-core';
 import type { BackupSpool } from '@lolraft/raft-core/internal';
+import { MetricsService } from '@lolraft/raft-metrics/service';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from '@lolraft/tool-process-kit';
@@ -77,6 +80,8 @@ describe('raftctl init', () => {
       startsHost = true,
       spool,
       problems = [],
+      versions,
+      otherGroups = [],
     }: {
       ids?: string[];
       restore?: RestoreSource | undefined;
@@ -89,6 +94,9 @@ describe('raftctl init', () => {
       startsHost?: boolean | Promise<boolean>;
       spool?: BackupSpool;
       problems?: ProblemCheck[];
+      /** Those of an older build. */
+      versions?: VersionRange;
+      otherGroups?: string[];
     } = {},
   ): Promise<void> {
     const { network, nodes } = cluster;
@@ -103,21 +111,28 @@ describe('raftctl init', () => {
       const started = waitForInit({ ...options, spool, onWaiting, onConflict }).then(
         async ({ restore: sent, ...found }) => {
           if (!(await startsHost)) return;
-          const groups = { main: { app: listApp(), restore: restore ?? sent } };
+          const groups = {
+            main: { app: listApp(), restore: restore ?? sent },
+            ...Object.fromEntries(otherGroups.map((name) => [name, { app: listApp() }])),
+          };
           const consensus = { electionTimeoutMin: ELECTION_MS, heartbeatInterval: 100 };
           const snapshots = new MemorySnapshots();
           nodes.set(
             id,
-            await RaftHost.start({
-              id,
-              ...found,
-              groups,
-              storage,
-              transport: transport(),
-              consensus,
-              snapshots,
-              problems,
-            }),
+            await RaftHost.start(
+              {
+                id,
+                ...found,
+                groups,
+                storage,
+                transport: transport(),
+                consensus,
+                snapshots,
+                problems,
+                services: (owner) => [new MetricsService(owner).mounted],
+              },
+              versions,
+            ),
           );
           onWaiting();
         },
@@ -188,6 +203,7 @@ describe('raftctl init', () => {
       expect(terminal.progressed.at(-1)).to.match(/^(\d+) of \1 bytes$/);
       const read = await cluster.nodes.get('n1')?.group('main').read(new Uint8Array());
       expect(new TextDecoder().decode(read?.value)).to.equal('saved');
+      expect(statusOf('n1')?.clusterVersion).to.equal(1);
       expect(await failure()).to.include('a cluster exists already, so nothing was restored');
     });
 
@@ -213,12 +229,55 @@ describe('raftctl init', () => {
 
   it('creates the cluster once, with every store bound by the first entry', async () => {
     await startAll(...IDS);
-    expect(await cluster.json(['init'])).to.deep.include({ created: true, leader: 'n1', members: IDS });
+    const result = await cluster.json(['init', '--cluster-version', '1']);
+    expect(result).to.deep.include({ created: true, leader: 'n1', members: IDS, clusterVersion: 1 });
     await until(() => IDS.every((id) => statusOf(id)?.membership.index === 1), 'all have the record');
     expect(statusOf('n3')?.membership.members.filter(({ store }) => store !== undefined)).to.have.length(3);
     const again = await cluster.ctl(['init']);
     expect(again).to.include({ code: 0 });
     expect(again.out).to.include(`cluster ${statusOf('n1')?.clusterId} exists already`);
+    expect(again.out).to.include(`it keeps cluster version 1. All members support ${CLUSTER_VERSION_MAX}`);
+    expect(statusOf('n1')?.clusterVersion).to.equal(1);
+  });
+
+  describe('the cluster version', () => {
+    const cases: [what: string, flags: string[], ofN3: number, expected: number][] = [
+      ['the highest', [], CLUSTER_VERSION_MAX, CLUSTER_VERSION_MAX],
+      ['that of an older member', [], 7, 7],
+      ['that of the flag', ['--cluster-version', '5'], 7, 5],
+      ['that of an older member, if the flag is higher', ['--cluster-version', '9'], 7, 7],
+    ];
+    for (const [what, flags, max, expected] of cases)
+      it(`is ${what}, in all groups`, async () => {
+        const otherGroups = ['other'];
+        await Promise.all(
+          IDS.map((id) => start(id, { otherGroups, ...(id === 'n3' && { versions: { min: 1, max } }) })),
+        );
+        const { code, out, err } = await cluster.ctl(['init', ...flags]);
+        expect([code, err]).to.deep.equal([0, '']);
+        expect(out).to.include(
+          `it has cluster version ${expected}: older builds, which lack that version, cannot join`,
+        );
+        const versions = () => [...cluster.nodes.values()].flatMap(({ groups }) => [...groups.values()]);
+        await until(() => versions().every((group) => group.status().clusterVersion === expected), 'all have it');
+        expect(versions()).to.have.length(6);
+        expect((await cluster.ctl(['init', ...flags])).out).to.not.include('version');
+      });
+
+    it('stays in a cluster that begins with the backup of a node', async () => {
+      await start('n1', { ids: ['n1'], restore: await backupOf('kept') });
+      expect((await cluster.ctl(['init'])).out)
+        .to.include('from a backup')
+        .and.not.include('version');
+      expect(statusOf('n1')?.clusterVersion).to.equal(1);
+    });
+
+    it('is checked before the cluster is created', async () => {
+      await start('n1', { ids: ['n1'] });
+      for (const flags of [['0'], ['x'], ['5', '--from', 'backup']])
+        expect(await cluster.ctl(['init', '--cluster-version', ...flags])).to.include({ code: 2 });
+      expect(cluster.nodes.size).to.equal(0);
+    });
   });
 
   it('waits for a member that starts after the first election, so that status passes right after it', async () => {
@@ -263,7 +322,8 @@ describe('raftctl init', () => {
     const { code, out, err } = await cluster.ctl(['init']);
     expect(code).to.equal(0);
     expect(out).to.match(/is created: n1, n2, n3; n\d leads/);
-    expect(err).to.include('warning: n3 is down');
+    expect(err).to.include('warning: n3 is down').and.include('version is not raised, because n3 is not connected');
+    expect(statusOf('n1')?.clusterVersion).to.equal(1);
   });
 
   it('creates one cluster if it is sent to all members at once', async () => {

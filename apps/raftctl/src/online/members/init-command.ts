@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { EXIT } from '@lolraft/cli';
+import { EXIT, wholeNumber } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
@@ -7,6 +7,7 @@ import { journalOf } from '../sqlite-journal.js';
 import type { TargetFlags } from './archive-restore.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { type BackupStream, ClusterRestore } from './cluster-restore.js';
+import { settleVersion } from './init-version.js';
 import { awaitStartingMembers } from './starting-members.js';
 import { withPointOptions } from '../../point-options.js';
 
@@ -17,6 +18,9 @@ const HELP = `
 Start every initial member with an empty data directory, the same members, and the manual bootstrap (--bootstrap manual,
 or the option bootstrap of an app). Then send this command to one of them. It waits for members that are still starting.
 If the cluster exists already, it changes nothing. For this command, --timeout is 30 seconds by default.
+
+A new cluster gets the highest cluster version that all its members support, so older builds cannot join it. To keep
+that possible, name their version with --cluster-version. An app may still raise it: see docs/reference/versions.md.
 
 With --from, the cluster begins with a backup of "raftctl snapshot save", or an app in SQLite with a plain database. The
 command sends the file, and ends once its data is served. It fails if a cluster exists. The default timeout does not
@@ -52,6 +56,13 @@ async function openFile(file: string): Promise<BackupStream> {
 
 interface Flags extends TargetFlags {
   readonly from?: string;
+  readonly clusterVersion?: string;
+}
+
+function versionLimitOf({ clusterVersion }: Flags): number {
+  const limit = clusterVersion === undefined ? Infinity : wholeNumber(clusterVersion, '--cluster-version');
+  if (limit < 1) throw new InvalidArgumentError('--cluster-version must be at least 1');
+  return limit;
 }
 
 async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResult> {
@@ -71,12 +82,14 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
     throw new InvalidArgumentError('--at, --before and --cluster need --from, which names the archive');
   if (from === undefined && (acceptDifferences ?? migrate) !== undefined)
     throw new InvalidArgumentError('--accept-differences and --migrate need --from, which names the archive');
+  const limit = versionLimitOf(call.options);
   const deadline = performance.now() + (call.namedTimeout ?? Infinity);
   const result = await (from === undefined ? new ClusterInit(call).run() : restore(call, from));
   if (result.created && result.leader !== undefined) await awaitStartingMembers(call, deadline);
+  const { clusterVersion, lines } = await settleVersion(call, result, limit, deadline);
   call.show(
-    () => linesOf(result),
-    () => result,
+    () => [...linesOf(result), ...lines],
+    () => ({ ...result, clusterVersion }),
   );
   return EXIT.ok;
 }
@@ -86,6 +99,12 @@ export function initCommand(calls: Calls): Command {
   from.implies({ keepAliveTimeout: BLOCKED_TIMEOUT });
   return withPointOptions(new Command('init').addOption(from))
     .description('create the cluster of nodes that wait for it, once')
+    .addOption(
+      new Option(
+        '--cluster-version <version>',
+        'raise a new cluster no further (default: the highest version that every member supports)',
+      ).conflicts('from'),
+    )
     .option(
       '--accept-differences',
       'go on if the code gives other results than the cluster had, and list those entries',

@@ -61,7 +61,7 @@ interface Support extends Pick<MemberStatus, 'id' | 'role'> {
 }
 
 /** The highest version that each member supports, as far as the leader knows. */
-function supportOf(group: string, status: NodeStatus): Support[] {
+export function supportOf(group: string, status: NodeStatus): Support[] {
   return status.membership.members.map(({ id, role }) => {
     const peer = status.peers.find((each) => each.id === id);
     const versions = id === status.id ? status.build?.versions : peer?.connected === true ? peer.versions : undefined;
