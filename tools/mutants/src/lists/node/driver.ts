@@ -64,8 +64,8 @@ export const DRIVER: readonly Mutant[] = [
     'a-failing-app-is-skipped',
     '§4 apply',
     'node/group/applier',
-    'this.#stopped = true;\n    this.#deps.onFailed(',
-    'if (error instanceof Error) return;\n    this.#stopped = true;\n    this.#deps.onFailed(',
+    'this.#stopped = true;\n    const failure =',
+    'if (error instanceof Error) return;\n    this.#stopped = true;\n    const failure =',
   ),
   one(
     'a-full-disk-drops-the-write',
