@@ -95,3 +95,10 @@ export type { LeadershipControl, SuccessorPolicy } from './ports/leadership.js';
 export type { ErasureStep } from './model/service.js';
 export type { ErasureContext } from './ports/durable-state.js';
 export { entryName } from './model/entry-name.js';
+export {
+  raiseWhenPossible,
+  tryRaise,
+  type VersionedGroup,
+  versionedGroup,
+  type VersionWish,
+} from './node/group/version-raise.js';

@@ -37,12 +37,12 @@ export class KvsService implements Disposable {
     for (const { group, app } of stores) {
       const deps: StoreDeps = { group, app, clock, leadership: new Leadership(group, STATS_QUERY, clock) };
       const services = new StoreServices(deps, options);
-      const { leases, history, neededVersion } = services;
+      const { leases, history } = services;
       const { quotaBytes } = options;
       this.#stores.set(group.id, services);
       app.attach({
         leases,
-        refusal: (version) => neededVersion.refusal(version),
+        refusal: (version) => services.version.refusal(version),
         freeSpace: (missing) =>
           quotaBytes !== undefined && compactForQuota([history], useOf(app.store, quotaBytes), missing),
       });

@@ -4,7 +4,7 @@ import type { KvsApp } from '../machine/app.js';
 
 /** The subset of a local `RaftGroup` that the service uses. */
 export type ServedGroup = LeadershipGroup &
-  Pick<RaftGroup, 'id' | 'write' | 'status' | 'log' | 'configuration' | 'memberBuilds' | 'raiseClusterVersion'>;
+  Pick<RaftGroup, 'id' | 'write' | 'status' | 'log' | 'configuration' | 'memberBuilds' | 'changeConfiguration'>;
 
 /** One store on this node. */
 export interface StoreDeps {

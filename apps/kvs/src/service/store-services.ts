@@ -1,9 +1,8 @@
 import type { KeeperOptions } from '@lolraft/app/parts';
-import { InitialVersion } from './initial-version.js';
-import { NeededVersion } from './needed-version.js';
 import type { StoreDeps } from './store-deps.js';
 import { type HistoryOptions, StoreHistory } from './store-history.js';
 import { StoreLeases } from './store-leases.js';
+import { StoreVersion } from './store-version.js';
 
 export interface StoreServicesOptions extends HistoryOptions {
   readonly leases?: Partial<KeeperOptions>;
@@ -16,21 +15,19 @@ export interface StoreServicesOptions extends HistoryOptions {
 export class StoreServices {
   readonly leases: StoreLeases;
   readonly history: StoreHistory;
-  readonly neededVersion: NeededVersion;
-  readonly #initialVersion: InitialVersion;
+  readonly version: StoreVersion;
 
-  /** @param maxVersion See `InitialVersion`. */
+  /** @param maxVersion See `StoreVersion`. */
   constructor(deps: StoreDeps, options: StoreServicesOptions, maxVersion?: () => number) {
     this.leases = new StoreLeases(deps, options.leases);
-    this.neededVersion = new NeededVersion(deps.group, deps.clock);
-    this.#initialVersion = new InitialVersion(deps, maxVersion);
+    this.version = new StoreVersion(deps, maxVersion);
     this.history = new StoreHistory(deps, options);
   }
 
   /** Call it on each change of role, term or leader. */
   stateChanged(): void {
     this.leases.stateChanged();
-    this.#initialVersion.stateChanged();
+    this.version.stateChanged();
     this.history.stateChanged();
   }
 
@@ -38,6 +35,6 @@ export class StoreServices {
   close(): void {
     this.leases.close();
     this.history.close();
-    this.#initialVersion.close();
+    this.version.close();
   }
 }

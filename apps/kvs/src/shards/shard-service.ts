@@ -143,7 +143,7 @@ export class ShardService {
     const deps = { group, app, clock, leadership };
     const isFirst = group.id === DEFAULT_GROUP;
     const services = new StoreServices(deps, { historyTime }, () => (isFirst ? Infinity : this.#highestVersion));
-    const { leases, neededVersion } = services;
+    const { leases } = services;
     const sweeper = new LeaseSweeper({
       store: () => app.store,
       isActive: () => app.isDivided && leadership.term !== undefined,
@@ -165,7 +165,7 @@ export class ShardService {
         replaced: () => this.ownershipChanged(group.id),
         checkpoint: () => leases.checkpoint(),
       },
-      refusal: (version) => neededVersion.refusal(version),
+      refusal: (version) => services.version.refusal(version),
       freeSpace: (missing) => this.#freeSpace(missing),
     });
     this.stateChanged(group.id);

@@ -180,7 +180,7 @@ async function beginChanges(leader: Leader, members: readonly Member[]): Promise
   const { manifest: target, migrations } = machine.latest;
   const { raise } = entries;
   await raise.attempt;
-  if (raise.lacks(CHANGES_SINCE)) await raise.start(undefined, CHANGES_SINCE);
+  if (raise.lacks(CHANGES_SINCE)) await raise.start({ version: CHANGES_SINCE, waitsForAbsent: true });
   if (raise.lacks(CHANGES_SINCE)) {
     const message = `a log of changes needs cluster version ${CHANGES_SINCE}: ${raise.error ?? 'it is being raised'}`;
     const failure = newFailure(leader, { message }, members, machine.meta.upgradeFailure);

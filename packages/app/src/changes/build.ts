@@ -1,5 +1,5 @@
 import type { Clock } from '@lolraft/raft-core';
-import type { VersionRaise } from '../group/cluster-version.js';
+import type { AppVersion } from '../group/cluster-version.js';
 import { CHANGES_SINCE, type Request } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { Meta } from '../machine/snapshot.js';
@@ -17,12 +17,12 @@ interface Failure {
 /** What this node's code may do with a state that has a log of changes. `Deploy` acts on it. */
 export class Build {
   readonly #machine: ReplicatedState;
-  readonly #raise: VersionRaise;
+  readonly #raise: AppVersion;
   #failure: Failure | undefined;
   #cached: { readonly manifest: Meta['manifest']; readonly plan: Plan } | undefined;
   #callers: { readonly plan: Plan; readonly migrations: CallerMigrations } | undefined;
 
-  constructor(machine: ReplicatedState, raise: VersionRaise) {
+  constructor(machine: ReplicatedState, raise: AppVersion) {
     this.#machine = machine;
     this.#raise = raise;
   }

@@ -274,7 +274,7 @@ export class Deploy implements SuccessorPolicy {
       if (build.hasFailed) this.#enter('stuck');
       else await this.#attempt(leader, () => returnToCalls(leader));
     } else if (raise.lacks(CHANGES_SINCE)) {
-      await raise.start({ ignoresAbsent: true }, CHANGES_SINCE);
+      await raise.start({ version: CHANGES_SINCE, waitsForAbsent: false });
       if (raise.error !== undefined && !signal.aborted) {
         this.#logOnce(`commands wait for cluster version ${CHANGES_SINCE}: ${raise.error}`);
         await waitFor(host.clock, POLL_INTERVAL, signal);

@@ -6,6 +6,7 @@ import { idempotencyOf } from '../machine/idempotency.js';
 import {
   encodeMessage,
   type Idempotency,
+  DERIVED_IDS_SINCE,
   KEY_CLOCK_SINCE,
   type Operation,
   type Request,
@@ -18,7 +19,7 @@ import { decode, encode } from '../state/codec.js';
 import { validTrace } from '../tracing.js';
 import type { CallCounts } from './call-counts.js';
 import type { Callers } from './callers.js';
-import type { VersionRaise } from './cluster-version.js';
+import type { AppVersion } from './cluster-version.js';
 import type { MemberWatch } from './member-watch.js';
 
 export type FirstEntry = Pick<Stamp, 'init' | 'state' | 'plansInputKeys'>;
@@ -38,7 +39,7 @@ export interface EntryRules {
 interface EntriesDeps {
   readonly machine: ReplicatedState;
   readonly members: MemberWatch;
-  readonly raise: VersionRaise;
+  readonly raise: AppVersion;
   readonly callers: Callers;
   readonly calls: CallCounts;
   /** In each entry that this node writes. */
@@ -52,7 +53,7 @@ interface EntriesDeps {
 /** Makes the log entries of one replica. Each method throws `UnavailableError` if this node's clock may be wrong. */
 export class Entries {
   readonly members: MemberWatch;
-  readonly raise: VersionRaise;
+  readonly raise: AppVersion;
   readonly seed: string;
   readonly rules: () => EntryRules;
   readonly #deps: EntriesDeps;
@@ -134,9 +135,10 @@ export class Entries {
     if (meta.manifest === undefined && this.raise.lacks(KEY_CLOCK_SINCE))
       throw versionPending('an idempotency key waits for the first entry of the app', { retryable: true });
     // In a cluster that began on this build, each member supports the version, so the raise waits for no absent one.
-    if (meta.inputKeys !== undefined) this.raise.prefer('an idempotency key', { ignoresAbsent: true }, KEY_CLOCK_SINCE);
+    if (meta.inputKeys !== undefined)
+      this.raise.prefer('an idempotency key', { version: KEY_CLOCK_SINCE, waitsForAbsent: false });
     const isNew = meta.mayRaise === true;
-    this.raise.require('an idempotency key', isNew ? { ignoresAbsent: true } : undefined);
+    this.raise.require('an idempotency key', { version: DERIVED_IDS_SINCE, waitsForAbsent: !isNew });
     try {
       return idempotencyOf(idempotencyKey, name, input, latest.app.idempotency);
     } catch (error) {
@@ -160,7 +162,7 @@ export class Entries {
   }
 
   #afterRaise(operation: Operation): Operation {
-    this.raise.require('a change of a pending task');
+    this.raise.require('a change of a pending task', { version: DERIVED_IDS_SINCE, waitsForAbsent: true });
     return operation;
   }
 

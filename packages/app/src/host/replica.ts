@@ -11,7 +11,7 @@ import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
 import { Callers } from '../group/callers.js';
-import { VersionRaise } from '../group/cluster-version.js';
+import { AppVersion } from '../group/cluster-version.js';
 import { Entries } from '../group/entries.js';
 import type { AppClock, Leader } from '../group/leader.js';
 import { MemberWatch, type Sample } from '../group/member-watch.js';
@@ -114,7 +114,7 @@ export class Replica {
       memoryLimit: () => this.#memoryLimit,
     }));
     const members = new MemberWatch({ clock: this.#clock, log, samples: options.samples, changed: this.#polled });
-    const raise = new VersionRaise(() => this.scheduler?.wake());
+    const raise = new AppVersion(() => this.scheduler?.wake());
     const callers = new Callers(latest, (missing) => this.modes.changes.callerNeeds(missing));
     const entries = (this.entries = new Entries({ machine, members, raise, callers, calls, seed, date, rules: mode }));
     const deps = { machine, entries, queries: new Queries(machine, calls, date), log };

@@ -257,7 +257,7 @@ export class Scheduler {
     if (clock.now() < this.#raiseAt) return this.#raiseAt - clock.now();
     this.#raiseAt = clock.now() + backoff(RAISE_BACKOFF, ++this.#raises);
     // An absent member must not hold up timers. It needs this build anyway, for data of that version.
-    void raise.start(timersWait ? { ignoresAbsent: true } : undefined, version).then(() => {
+    void raise.start({ version, waitsForAbsent: !timersWait }).then(() => {
       if (!isUrgent || raise.error === undefined || this.#hasWarnedOfRaise) return;
       this.#hasWarnedOfRaise = true;
       const cost = raise.isNeeded

@@ -12,6 +12,7 @@ import {
   type Entry,
   isExtended,
   isMessage,
+  DERIVED_IDS_SINCE,
   KEY_CLOCK_SINCE,
   UNCHECKED,
   WRITES,
@@ -193,9 +194,15 @@ export class ShardReplica {
     const { manifest, sequence, keyClock } = readPieceHeader(bytes);
     // An absent member must not hold up a move. It needs this build anyway, to run an app with such keys.
     if (keyClock !== undefined)
-      this.replica.entries.raise.require('a move with idempotency keys', { ignoresAbsent: true }, KEY_CLOCK_SINCE);
+      this.replica.entries.raise.require('a move with idempotency keys', {
+        version: KEY_CLOCK_SINCE,
+        waitsForAbsent: false,
+      });
     if (hasUsedOrdering(sequence) || isExtended(bytes))
-      this.replica.entries.raise.require('a move with ordering keys or idempotency keys', { ignoresAbsent: true });
+      this.replica.entries.raise.require('a move with ordering keys or idempotency keys', {
+        version: DERIVED_IDS_SINCE,
+        waitsForAbsent: false,
+      });
     if (manifest !== undefined) this.#gate.check(manifest, () => void this.#migrated(readPiece(bytes), true));
   }
 

@@ -1,5 +1,5 @@
-import { RaftError, type RaftHost, membersOf } from '@lolraft/raft-core';
-import { REPLICA_IDS_SINCE, replicaId } from '@lolraft/raft-core/internal';
+import { type RaftHost, membersOf } from '@lolraft/raft-core';
+import { REPLICA_IDS_SINCE, replicaId, tryRaise, versionedGroup } from '@lolraft/raft-core/internal';
 import { groupOf, type ShardMap } from '../directory/shard-map.js';
 
 /** In milliseconds. A failed attempt is retried after the next read of the map. */
@@ -22,11 +22,7 @@ export async function raiseGroupVersions(host: Pick<RaftHost, 'id' | 'groups'>, 
       groupOf(map, id)?.replicaNumbers !== undefined || (isMemberAway && map.moves.some(({ target }) => target === id))
     );
   });
-  const change = { type: 'clusterVersion', version: REPLICA_IDS_SINCE, ignoresAbsent: true } as const;
-  const results = await Promise.allSettled(
-    due.map((group) => group.changeConfiguration([change], { timeout: TIMEOUT })),
-  );
-  for (const result of results)
-    if (result.status === 'rejected' && !(result.reason instanceof RaftError && result.reason.retryable))
-      throw result.reason as Error;
+  const wish = { versions: [REPLICA_IDS_SINCE], waitsForAbsent: false };
+  const errors = await Promise.all(due.map((group) => tryRaise(versionedGroup(group, TIMEOUT), wish)));
+  for (const error of errors) if (error?.retryable === false) throw error;
 }

@@ -9,7 +9,7 @@ import {
   type RaftHost,
   waitFor,
 } from '@lolraft/raft-core';
-import { isRevocation, withDefaults } from '@lolraft/raft-core/internal';
+import { isRevocation, tryRaise, versionedGroup, type VersionWish, withDefaults } from '@lolraft/raft-core/internal';
 import { OtherMapError } from '../client/errors.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
@@ -27,6 +27,9 @@ import type { LocalReplicas } from './local-replicas.js';
 
 /** Milliseconds for which a new directory waits for all its members, to raise its version to `REMOVALS_SINCE`. */
 const INITIAL_RAISE_TIMEOUT = 60_000;
+/** It waits for no absent member, because until the map has an id, no host can tell it from a second one. */
+const MAP_ID_WISH: VersionWish = { versions: [MAP_ID_SINCE], waitsForAbsent: false };
+const REMOVALS_WISH: VersionWish = { versions: [REMOVALS_SINCE], waitsForAbsent: true };
 
 export interface HostAgentOptions {
   readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups' | 'stopGroup'>;
@@ -152,7 +155,7 @@ export class HostAgent {
     if (this.#removal !== undefined) throw new RaftError('REMOVED', this.#removal);
     await this.#join(map);
     await this.#completeMap(map);
-    if (this.#confirmedAt - this.#bootstrappedAt < INITIAL_RAISE_TIMEOUT) await this.#raiseVersion(REMOVALS_SINCE);
+    if (this.#confirmedAt - this.#bootstrappedAt < INITIAL_RAISE_TIMEOUT) await this.#raiseVersion(REMOVALS_WISH);
     await raiseGroupVersions(host, map);
   }
 
@@ -247,20 +250,11 @@ export class HostAgent {
     return own?.isLeader === true ? own.configuration : undefined;
   }
 
-  /**
-   * The leader of a new directory raises its version, unless a connected member has an older build. For the id of
-   * the map, it waits for no member that is down: until then, no host can tell the map from a second one.
-   */
-  async #raiseVersion(version = MAP_ID_SINCE): Promise<void> {
-    if ((this.#ledDirectory?.clusterVersion ?? version) >= version) return;
-    try {
-      const change = { type: 'clusterVersion', version } as const;
-      await this.#ownDirectory?.changeConfiguration([
-        version === MAP_ID_SINCE ? { ...change, ignoresAbsent: true } : change,
-      ]);
-    } catch (error) {
-      if (!(error instanceof RaftError) || !['CLUSTER_VERSION', 'CHANGE_IN_PROGRESS'].includes(error.code)) throw error;
-    }
+  /** Raises a new directory, if this host leads it. After a refusal, the next read of the map tries again. */
+  async #raiseVersion(wish = MAP_ID_WISH): Promise<void> {
+    const own = this.#ownDirectory;
+    const error = own?.isLeader === true ? await tryRaise(versionedGroup(own), wish) : undefined;
+    if (error !== undefined && !['CLUSTER_VERSION', 'CHANGE_IN_PROGRESS'].includes(error.code)) throw error;
   }
 
   /** The leader of the directory creates the map, from its members and the stores that they are bound to. */

@@ -1,6 +1,6 @@
 import { type DeclaredApp, defineApp, Table } from '@lolraft/app';
 import { Caller, decodeResult, Replica, ShardReplica, Workers } from '@lolraft/app/internal';
-import { type AppHost, type RaftApp, unwrapResponse, systemClock } from '@lolraft/raft-core';
+import { type AppHost, ClusterVersionError, type RaftApp, unwrapResponse, systemClock } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import {
@@ -158,7 +158,7 @@ describe('a group of a declared app', () => {
     old.machine.meta = { ...old.machine.meta, inputKeys: undefined };
     const host: Partial<AppHost> = {
       logStatus: () => ({ clusterVersion: 7, commitIndex: 0, replaysAfter: 0 }),
-      raiseClusterVersion: () => Promise.reject(new Error('a member is too old')),
+      raiseClusterVersion: () => Promise.reject(new ClusterVersionError('a member is too old')),
     };
     old.shard.replica.entries.raise.attach(host as AppHost);
     deposit(old, 'fig');

@@ -150,7 +150,7 @@ export const KVS_LEASES: readonly Mutant[] = [
   kvs(
     'a-used-store-gets-the-version-of-a-new-one',
     WAY_BACK,
-    'service/initial-version',
+    'service/store-version',
     'if (readNewRevisions(entries.payload(index)) === undefined) return false;',
     'if (entries.kind(index) === EntryKind.Command) continue;',
   ),
