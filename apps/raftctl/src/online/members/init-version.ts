@@ -12,7 +12,7 @@ import { supportOf } from '../shards/raise-groups.js';
 import { type InitResult, RETRY_MS } from './cluster-init.js';
 
 /** Milliseconds for one request, and for all retries. A raise must wait for one that the app has begun itself. */
-const RAISE_TIME = 5_000;
+const RAISE_TIME = 10_000;
 const RAISE_COMMAND = '"raftctl cluster-version raise"';
 
 export interface InitVersion {
@@ -96,12 +96,14 @@ export async function settleVersion(
     return { lines: [] };
   };
   if (leader === undefined) return giveUp('there is no leader');
-  for (const end = Math.min(deadline, performance.now() + RAISE_TIME); ; await sleep(RETRY_MS)) {
+  const end = Math.min(deadline, performance.now() + RAISE_TIME);
+  for (;;) {
     try {
       return await withGroups(call, (groups) => (created ? raise : describe)(groups, limit));
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
       if (!created || performance.now() >= end) return giveUp(error.message);
     }
+    await sleep(RETRY_MS);
   }
 }
