@@ -46,9 +46,10 @@ const RULES: [creator: keyof typeof CREATORS, use: keyof typeof USES, isRestored
 ];
 
 describe('the cluster version of a declared app', () => {
-  for (const [creator, name, isRestored, versions] of RULES)
+  for (const [creator, name, isRestored, versions] of RULES) {
+    const situation = `with ${name}${isRestored ? ' and a restore' : ''}, if ${creator} has created the cluster`;
     for (const [i, version] of versions.entries())
-      it(`is ${version} with ${name}${isRestored ? ' and a restore' : ''}, if ${creator} has created the cluster, and a member ${THIRD_MEMBER[i]}`, async () => {
+      it(`is ${version} ${situation}, and a member ${THIRD_MEMBER[i]}`, async () => {
         const { app, use } = USES[name] as { app: unknown; use: typeof add };
         await using cluster = new AppCluster(app as typeof plain, 3);
         if (isRestored) {
@@ -68,4 +69,5 @@ describe('the cluster version of a declared app', () => {
         await cluster.pass(10_000);
         expect((await cluster.leader()).group.status().clusterVersion).to.equal(version);
       });
+  }
 });
