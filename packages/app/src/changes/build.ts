@@ -79,6 +79,16 @@ export class Build {
     return mode !== 'changes' || (this.fits && meta.fieldsMayDiffer !== true && !this.#raise.lacks(CHANGES_SINCE));
   }
 
+  /** Whether the state is a restored one that the leader converts for this code, which logs calls. */
+  get returnsToCalls(): boolean {
+    return this.#raise.lacks(CHANGES_SINCE) && this.#machine.latest.migrations === undefined;
+  }
+
+  /** Whether the code will fit without a correction. */
+  get isMigrating(): boolean {
+    return !this.fits && (this.error === undefined || (this.returnsToCalls && !this.hasFailed));
+  }
+
   /** Why the code will not fit without a correction. It may quote the app's data. */
   get error(): string | undefined {
     return this.fits ? undefined : (this.#failure?.message ?? this.plan.conflict);
@@ -97,6 +107,7 @@ export class Build {
     const isNew = this.#machine.meta.manifest === undefined;
     const what = (singular: string, plural: string): string =>
       isNew ? `the creation of the initial state ${singular}` : migrationsText(pending, singular, plural);
+    if (this.returnsToCalls && !this.hasFailed) return 'the restored state is being converted to a log of calls: wait';
     if (conflict !== undefined) return conflict;
     if (this.#failure === undefined && isNew) return 'this node has not received the state yet';
     if (this.#failure === undefined) return `${what('is', 'are')} pending: wait for the deploy`;

@@ -132,7 +132,7 @@ export class ChangesMode implements Mode {
   /** Each node holds the whole state, so the memory limit is that of the smallest heap. */
   report(): Partial<AppReport> {
     const { machine, entries } = this.#deps;
-    const { problem, error, plan, hasFailed } = this.build;
+    const { problem, isMigrating, plan, hasFailed } = this.build;
     const applied = machine.meta.migrations?.length ?? 0;
     const lacked = [...entries.members.descriptions].flatMap(([id, { build }]) =>
       build !== undefined && build.rank >= 0 && build.rank < applied ? [[id, applied - build.rank] as const] : [],
@@ -144,7 +144,7 @@ export class ChangesMode implements Mode {
       build: buildReport(machine.latest, plan, hasFailed ? 'failed' : attempt),
       memory: { used, limit, isFull: used >= limit },
       ...(problem !== undefined && { buildProblem: problem }),
-      ...(problem !== undefined && error === undefined && { isMigrating: true }),
+      ...(isMigrating && { isMigrating: true }),
       ...(lacked.length > 0 && { lackedMigrations: Object.fromEntries(lacked) }),
       ...(waitingTasks.length > 0 && { waitingTasks }),
     };

@@ -266,11 +266,11 @@ export class Deploy implements SuccessorPolicy {
   }
 
   async #step(leader: Leader): Promise<void> {
-    const { machine, entries, host, signal } = leader;
+    const { entries, host, signal } = leader;
     const { build } = this.#deps;
     const { raise } = entries;
     // Only a new or restored cluster is below that version.
-    if (raise.lacks(CHANGES_SINCE) && machine.latest.migrations === undefined) {
+    if (build.returnsToCalls) {
       if (build.hasFailed) this.#enter('stuck');
       else await this.#attempt(leader, () => returnToCalls(leader));
     } else if (raise.lacks(CHANGES_SINCE)) {

@@ -324,6 +324,10 @@ describe('a deploy of an app that replicates changes', () => {
     await cluster.replace('n2', previous);
     await cluster.logged('this build logs calls');
     await restored.start();
+    const { replica } = restored.node('n1');
+    await restored.until(() => replica.machine.mode === 'changes', 'the backup is loaded');
+    expect(replica.report()).to.include({ isMigrating: true });
+    expect(cluster.node('n2').replica.report()).not.to.have.property('isMigrating');
     expect(await restored.client.commands.add({})).to.equal(3);
     expect((await restored.leader()).replica.machine.mode === 'changes').to.equal(false);
   });
