@@ -17,7 +17,7 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
-import { backoff, linkSignal, raceAbort } from '@lolraft/raft-core/internal';
+import { because, backoff, linkSignal, raceAbort } from '@lolraft/raft-core/internal';
 import { ReplicaCreator, type Request } from './creator.js';
 import { isReservedByAbsent } from './decide.js';
 import { join, leave, type MoveDeps } from './moves.js';
@@ -280,7 +280,8 @@ export class Groups {
     const before = this.#queues.get(id) ?? Promise.resolve();
     const done = raceAbort(before, signal).then(() => {
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
-      if (this.#running === undefined) throw new UnavailableError('the node is starting', 'not_applied');
+      if (this.#running === undefined)
+        throw because('STARTING', new UnavailableError('the node is starting', 'not_applied'));
       return operation(this.#running);
     });
     const tail: Promise<unknown> = Promise.allSettled([before, done]).then(

@@ -26,6 +26,7 @@ export type AnyReason =
   | 'UNKNOWN_CHANGE'
   | 'ACCESS_DENIED'
   | 'NO_CLUSTER'
+  | 'STARTING'
   | 'OTHER_CLUSTER'
   | 'PLANNED_CLOSE'
   | 'HANDSHAKE_ABANDONED'

@@ -7,6 +7,7 @@ const REASONS: readonly (readonly [AnyReason, RegExp])[] = [
   ['NOT_INITIALIZED', /(?<node>[\w-]+) has no cluster yet[,.] /],
   ['NOT_INITIALIZED', /\[NOT_INITIALIZED\]/],
   ['NO_CLUSTER', /has no cluster yet/],
+  ['STARTING', /\bthe (host|node) is starting$/],
   ['OTHER_CLUSTER', /to cluster (?<cluster>[0-9a-f]{32})$/],
   ['NOT_LOST', /it is not lost/],
   ['UNKNOWN_CHANGE', /there is no change of the map like/],

@@ -9,7 +9,7 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 import { type ClusterReport, problemLine, type StatusSource } from '@lolraft/raft-client/internal';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { because, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { AppWithHooks } from '../backup/app-hooks.js';
 import { captureService } from '../backup/capture-service.js';
 import { joinShards } from '../backup/join-shards.js';
@@ -236,7 +236,8 @@ export class ShardRuntime implements AsyncDisposable {
   }
 
   get #started(): Running {
-    if (this.#running === undefined) throw new UnavailableError('the host is starting', 'not_applied');
+    if (this.#running === undefined)
+      throw because('STARTING', new UnavailableError('the host is starting', 'not_applied'));
     return this.#running;
   }
 
