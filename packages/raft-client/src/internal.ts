@@ -8,6 +8,7 @@ export { diagnose, type Diagnosis } from './diagnosis/diagnose.js';
 export { combineGroups, GROUPS_SERVICE, groupStatesText, surveyGroups } from './diagnosis/groups.js';
 export { compareNames, groupsText } from './diagnosis/names.js';
 export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
+export * from './diagnosis/phase.js';
 export * from './diagnosis/problem.js';
 export { Progress, type Remaining } from './diagnosis/progress.js';
 export { backupSummary, backupText, withUncovered } from './diagnosis/backup.js';
@@ -27,7 +28,14 @@ export type {
   TaskRow,
 } from './diagnosis/report.js';
 export { followBacklogs, MAX_LOAD_STALL, stallProblems } from './diagnosis/stalls.js';
-export { type NodeResponse, type StatusClient, statusesOf, survey, type Survey } from './diagnosis/survey.js';
+export {
+  type NodeResponse,
+  requestStatus,
+  type StatusClient,
+  statusesOf,
+  survey,
+  type Survey,
+} from './diagnosis/survey.js';
 export { checkedOptions, GROUP_CLIENT_OPTIONS } from './options.js';
 export {
   type Backlog,
@@ -49,4 +57,4 @@ export * from './recovery/recover-groups.js';
 export { callRecovery, groupRecoveryService } from './recovery/recovery-service.js';
 export * from './diagnosis/remedy.js';
 export { AWAITS_RENEWAL, isRefusedBlank } from './diagnosis/refused-blank.js';
-export { isWaitingError, waitingErrorProblem, waitingNodeId } from './diagnosis/waiting.js';
+export { isWaitingError, startingProblem, waitingErrorProblem, waitingNodeId } from './diagnosis/waiting.js';

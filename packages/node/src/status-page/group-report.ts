@@ -7,7 +7,8 @@ import {
   groupsText,
   hasUnfitBuild,
   isRefusal,
-  isWaitingError,
+  isBeginning,
+  phaseOf,
   lagOf,
   lastMigrationText,
   type Member,
@@ -94,7 +95,7 @@ function rowOf(member: Member, best: NodeStatus): MemberRow {
 }
 
 function shownState(member: Member): MemberRow['state'] {
-  if (isWaitingError(member.error)) return 'waiting';
   const state = stateOf(member);
+  if (state === 'down' && isBeginning(phaseOf(member))) return 'waiting';
   return state === 'up' && member.status !== undefined && hasUnfitBuild(member.status) ? 'not serving' : state;
 }

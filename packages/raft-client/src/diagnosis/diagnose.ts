@@ -21,7 +21,7 @@ import { byCommand, byHand, majorityRemedy } from './remedy.js';
 import { bestOf, type NodeResponse, statusesOf } from './survey.js';
 import { backupSummary } from './backup.js';
 import { clockProblems } from './clocks.js';
-import { isWaitingError } from './waiting.js';
+import { phaseOf } from './phase.js';
 import { recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
 import { loadingProblem } from './local-problems.js';
 
@@ -36,6 +36,12 @@ export interface Diagnosis extends Findings {
 const NO_LEADER = errorOf('noLeader', 'no leader is known', byHand(`an election takes seconds; ${CONNECTION_ADVICE}`));
 const START_ALL = byHand(
   `a new cluster waits for its members, so start all of them. If it is not new, read ${DAMAGED}`,
+);
+/** Without the members, nothing is known of a majority. */
+const MEMBERS_UNKNOWN = errorOf(
+  'waiting',
+  'no node that responds knows the members yet',
+  byHand('wait until a leader has reached it, or name another member in the endpoints. A new node must be added first'),
 );
 
 /**
@@ -176,6 +182,7 @@ function availabilityProblems(
     ];
   }
   if (leader !== undefined) return [];
+  if (members.length === 0) return [MEMBERS_UNKNOWN];
   const problem = hasMajority(members) ? NO_LEADER : majorityProblem(own?.id, members, flags);
   // Nothing can be recovered from nodes that have never had a leader.
   const isNew = members.every(({ status }) => status === undefined || status.term === 0);
@@ -185,8 +192,8 @@ function availabilityProblems(
 function majorityProblem(self: string | undefined, members: readonly Member[], flags: string): Problem {
   const missing = members.filter((member) => member.role !== 'learner' && !mayRun(member));
   const idsOf = (selects: (member: Member) => boolean): string[] => missing.filter(selects).map(({ id }) => id);
-  const withoutData = idsOf(({ obstacle, error }) => obstacle === 'otherDirectory' || isWaitingError(error));
-  const down = idsOf((member) => stateOf(member) === 'down' && !withoutData.includes(member.id));
+  const withoutData = idsOf((member) => member.obstacle === 'otherDirectory' || phaseOf(member) === 'waiting');
+  const down = idsOf((member) => stateOf(member) === 'down' && phaseOf(member) === 'unreachable');
   const unable = idsOf(({ id }) => !down.includes(id));
   const detail =
     unable.length === 0

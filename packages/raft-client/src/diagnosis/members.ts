@@ -1,5 +1,5 @@
 // Matches the responses of a survey to the members of a group.
-import type { ErrorCode, MemberStatus, NodeStatus, RaftError } from '@lolraft/raft-core';
+import type { ErrorCode, MemberStatus, NodeStatus, PeerStatus, RaftError } from '@lolraft/raft-core';
 import { ProtocolError } from '@lolraft/raft-core/client/internal';
 import type { Offset } from '@lolraft/raft-core/internal';
 import { spareVoters } from './quorum.js';
@@ -29,6 +29,8 @@ export interface SurveyedNode {
   readonly obstacle?: Obstacle | undefined;
   /** Whether another node reports a connection to it. */
   readonly isConnected?: boolean;
+  /** See `Observation.peer`. */
+  readonly peer?: PeerStatus | undefined;
 }
 
 export type Member = SurveyedNode & MemberStatus;
@@ -48,6 +50,7 @@ export function membersOf(best: NodeStatus, answers: readonly NodeResponse[]): M
       ...member,
       obstacle: response && identityObstacle(member, response.status, best),
       isConnected: peers.some(({ id, connected }) => id === member.id && connected),
+      peer: best.peers.find(({ id }) => id === member.id),
     };
   });
   const running = new Map(members.filter(mayRun).map(({ id, status }) => [id, status]));

@@ -6,8 +6,9 @@ import { failsHandshake, follows, isRefusal, lacksGroup, lagOf, type SurveyedNod
 import { errorOf, lagProblem, MAX_LAG, type Problem, renewalRemedy } from './problem.js';
 import { byCommand, byHand, type Remedy } from './remedy.js';
 import { checkProblem, failedChecksOf } from './checks.js';
-import { diskProblems, localProblems } from './local-problems.js';
-import { isWaitingError, waitingErrorProblem, waitingNodeId } from './waiting.js';
+import { diskProblems, loadingProblem, localProblems } from './local-problems.js';
+import { phaseOf } from './phase.js';
+import { startingProblem, waitingErrorProblem, waitingNodeId } from './waiting.js';
 
 export const CONNECTION_ADVICE =
   'if this lasts, look for refused connections in the logs. With TLS, each node needs a certificate for its own id ' +
@@ -120,6 +121,11 @@ function addRemedy({ id, endpoint = 'ADDRESS' }: SurveyedNode, best: NodeStatus)
   return byCommand(`raftctl add ${id === endpoint ? 'ID' : id} ${endpoint}${groupFlag(best)}`, `${DROP}, or run`);
 }
 
+/** Whether the cluster is in its first term at most, and the member has acknowledged no entry: it has lost none. */
+function mayBeLate({ peer }: SurveyedNode, { term }: NodeStatus): boolean {
+  return term === 0 || (term === 1 && peer?.replication?.matchIndex === 0);
+}
+
 function waitingRemedy(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Remedy {
   if (best === undefined)
     return byCommand(
@@ -127,14 +133,21 @@ function waitingRemedy(node: SurveyedNode, best: NodeStatus | undefined, hasLead
       `if it has lost its data, read its log and ${DAMAGED}, or backup-and-restore.md if all have. ` +
         'Only for a new cluster, run',
     );
-  if (!isOutside(node.id, best)) return renewalRemedy(node.id, hasLeader, groupFlag(best));
+  if (!isOutside(node.id, best)) {
+    const renewal = renewalRemedy(node.id, hasLeader, groupFlag(best));
+    if (!mayBeLate(node, best)) return renewal;
+    return { ...renewal, advice: `wait: it joins a new cluster within seconds. If this lasts, ${renewal.advice}` };
+  }
   const { advice, command } = addRemedy(node, best);
   return { advice: `it is not a member: ${advice}`, command };
 }
 
 function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem {
   const { id, endpoint, error } = node;
-  if (isWaitingError(error)) {
+  const phase = phaseOf(node);
+  if (phase === 'starting') return { ...startingProblem(id), note: 'it is starting' };
+  if (phase === 'loading') return { ...loadingProblem(id), note: 'it is loading a snapshot' };
+  if (phase === 'waiting') {
     const subject = waitingNodeId(error) ?? id;
     const remedy = waitingRemedy({ ...node, id: subject }, best, hasLeader);
     return { ...waitingErrorProblem(subject, remedy, error), subject, note: 'it runs without data' };

@@ -50,7 +50,7 @@ export async function survey(client: StatusClient, endpoints: readonly string[],
   return { answers: responses.map((response) => withMemberId(response, statuses)), best: bestOf(statuses) };
 }
 
-async function requestStatus(
+export async function requestStatus(
   client: StatusClient,
   endpoint: string,
   timeout: number,

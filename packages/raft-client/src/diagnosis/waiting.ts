@@ -2,7 +2,7 @@
 import { type Failure, hasReason, readFailure } from '@lolraft/raft-core/client/internal';
 import { refusalRemedy } from './certificates.js';
 import { errorOf, type Problem } from './problem.js';
-import type { Remedy } from './remedy.js';
+import { byHand, type Remedy } from './remedy.js';
 
 /** @param error A `RaftError`, or its plain data from `readFailure`. */
 export function isWaitingError(error: Failure | undefined): boolean {
@@ -21,4 +21,8 @@ export function waitingErrorProblem(node: string, remedy: Remedy, error?: Failur
     return errorOf('waiting', `${node} runs without data, and waits for its cluster`, remedy);
   const text = `${node} runs without data, and cannot ask ${peer} for its cluster (${refusal.message})`;
   return errorOf('waiting', text, refusalRemedy(refusal, node, peer));
+}
+
+export function startingProblem(node: string): Problem {
+  return errorOf('waiting', `${node} is starting`, byHand('wait. If this lasts, read its log'), { subject: node });
 }

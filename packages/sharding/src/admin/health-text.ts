@@ -1,5 +1,5 @@
 import { sizeText } from '@lolraft/raft-core/internal';
-import { failsStatus, mergeChecks, type Problem, problemLine } from '@lolraft/raft-client/internal';
+import { phaseOf, failsStatus, mergeChecks, type Problem, problemLine } from '@lolraft/raft-client/internal';
 import { type ShardMap, shardsWith } from '../directory/shard-map.js';
 import { describeRange } from '../keys/key-range.js';
 import { policyOf } from '../reconcile/scheduler.js';
@@ -61,9 +61,10 @@ function groupCells(group: GroupHealth | undefined, isServed: boolean): string[]
 
 function hostCells(host: HostHealth | undefined): string[] {
   if (host === undefined) return [];
-  const { leaders, quota, problem, isDiskFull } = host;
+  const { leaders, quota, problem, isDiskFull, error } = host;
+  const absence = phaseOf({ error }) === 'starting' ? 'starting' : 'down';
   const use = quota === undefined ? '-' : quotaText(quota);
-  return [String(leaders), use, problem === undefined ? (isDiskFull ? 'disk full' : 'up') : 'down'];
+  return [String(leaders), use, problem === undefined ? (isDiskFull ? 'disk full' : 'up') : absence];
 }
 
 function progressText({ round, next, targetBytes = 0 }: Partial<MoveProgress> = {}): string {

@@ -1,7 +1,8 @@
 import { sizeText } from '@lolraft/raft-core/internal';
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
 import {
-  isWaitingError,
+  isBeginning,
+  phaseOf,
   type ClusterReport,
   type MemberRow,
   type MoveRow,
@@ -100,7 +101,7 @@ function hostRow(
 ): MemberRow {
   const { address = '', zone, isLeaving } = view.map.hosts[id] ?? {};
   const report = view.host(id);
-  if (report === undefined) return { id, address, zone, state: isWaitingError(error) ? 'waiting' : 'down' };
+  if (report === undefined) return { id, address, zone, state: isBeginning(phaseOf({ error })) ? 'waiting' : 'down' };
   const lags = report.replicas.flatMap(({ group, appliedIndex, failure }) => {
     const leader = view.leader(group);
     return leader === undefined || failure !== undefined ? [] : leader.appliedIndex - appliedIndex;

@@ -3,6 +3,8 @@ import {
   asStated,
   byHand,
   errorOf,
+  phaseOf,
+  startingProblem,
   type Problem,
   unknownOf,
   warningOf,
@@ -46,6 +48,7 @@ export function memberProblem(id: string, self: string, error: Error): Problem {
   if (error instanceof MethodNotFoundError)
     return warningOf('conversion', `${id} still runs without shards`, byHand(restart), { subject: id });
   if (id === self) return ownAddressProblem(id, error.message);
+  if (phaseOf({ error }) === 'starting') return startingProblem(id);
   return errorOf('down', `${id} is down`, byHand('start it, or check the network'), {
     subject: id,
     detail: error.message,

@@ -5,7 +5,8 @@ import {
   byHand,
   diskFullProblem,
   errorOf,
-  isWaitingError,
+  phaseOf,
+  startingProblem,
   majorityRemedy,
   checkProblem,
   type Problem,
@@ -64,7 +65,9 @@ function replicationProblems(health: ServiceHealth): Problem[] {
 
 function hostProblems(health: ServiceHealth, host: HostHealth): Problem[] {
   const { id, problem, error, isExcluded, isDiskFull, quota, failedChecks = [] } = host;
-  if (isWaitingError(error)) return [waitingErrorProblem(id, renewalRemedy(id, !isDirectoryDown(health)), error)];
+  const phase = phaseOf({ error });
+  if (phase === 'waiting') return [waitingErrorProblem(id, renewalRemedy(id, !isDirectoryDown(health)), error)];
+  if (phase === 'starting') return [startingProblem(id)];
   if (error !== undefined && hasReason(error, 'SERVER_CERTIFICATE_EXPIRED', 'HOST_NOT_IN_CERTIFICATE', 'UNKNOWN_CA'))
     return [
       errorOf('handshake', `the handshake with ${id} fails`, refusalRemedy(error, undefined, id), { detail: problem }),

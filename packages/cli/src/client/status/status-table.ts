@@ -2,7 +2,7 @@ import {
   diagnose,
   failsStatus,
   isRefusal,
-  isWaitingError,
+  phaseOf,
   lastMigrationText,
   type NodeResponse,
   type Problem,
@@ -78,7 +78,7 @@ function row(response: NodeResponse, membership: MembershipStatus | undefined): 
       member?.role ?? '',
       member?.store?.slice(0, STORE_DIGITS) ?? '',
     ];
-    const absence = isWaitingError(response.error) ? 'waiting' : 'unreachable';
+    const absence = phaseOf(response);
     return [...known, isRefusal(response.error) ? 'refused' : absence, '', '', '', '', '', ''];
   }
   const { id, storeId, role, term, leader, commitIndex, appliedIndex, lastIndex, snapshotIndex, snapshot, failure } =
