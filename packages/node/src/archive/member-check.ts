@@ -1,3 +1,4 @@
+import { hasJoined, phaseOf } from '@lolraft/raft-client/internal';
 import { membersOf } from '@lolraft/raft-core';
 import { eraOf } from '@lolraft/raft-core/internal';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, repeat } from './deps.js';
@@ -25,14 +26,14 @@ export interface MemberOptions extends RecordOptions {
 export class MemberCheck {
   /** Undefined until it is found. */
   history: string | undefined;
-  /** The term in which this node has confirmed `history` as the leader. An earlier leader may have begun another. */
-  leaderTerm: number | undefined;
   readonly records: RecordWriter;
   readonly #deps: Omit<ArchiveDeps, 'history'>;
   readonly #options: MemberOptions;
   readonly #startedAt = Date.now();
   /** What the archive must have from a time of `performance.now` on. */
   #expected = { index: 0, at: -Infinity };
+  #leaderTerm: number | undefined;
+  #isLoading = false;
   #isLagging = false;
   #present: readonly string[] = [];
   #checked = { index: 0, at: -Infinity };
@@ -45,6 +46,14 @@ export class MemberCheck {
     this.records = new RecordWriter(deps.archive, options, deps.signal);
   }
 
+  /**
+   * The term in which this node has confirmed `history` as the leader. An earlier leader may have begun another.
+   * Undefined while the node loads a snapshot: the leader's work would time out, and blame the archive.
+   */
+  get leaderTerm(): number | undefined {
+    return this.#isLoading ? undefined : this.#leaderTerm;
+  }
+
   run(): Promise<void> {
     const { logInterval } = this.#deps.schedule;
     return repeat(this.#deps, 'access', MAX_RETRY, () =>
@@ -55,24 +64,27 @@ export class MemberCheck {
   /** The leader has found another log in this history, so it begins a new one. */
   leave(history: string): void {
     this.#diverged = history;
-    this.history = this.leaderTerm = undefined;
+    this.history = this.#leaderTerm = undefined;
   }
 
   async #check(): Promise<void> {
     const { group, report } = this.#deps;
+    const status = group.status();
+    this.#isLoading = phaseOf({ status }) === 'loading';
+    // Only these can be expected at the archive. `status` reports the others as what they are: loading, or down.
+    const joined = status.peers.filter(hasJoined).map(({ id }) => id);
     const stores = storesOf(group.configuration);
     // The others recognize only a directory that the configuration names.
     if (!stores.includes(this.#options.store)) return;
-    if (this.#isDue(stores)) {
-      const { appliedIndex: index } = group.status();
+    if (this.#isDue(stores, joined)) {
+      const { appliedIndex: index } = status;
       this.#checked = { index, at: -Infinity };
       await this.#findHistory(stores);
       this.#isLagging = await this.#lags();
       this.#checked = { index, at: performance.now() };
     }
-    // A member without a store has not run yet.
     const missing = membersOf(group.configuration).flatMap(({ id, store }) =>
-      store === undefined || this.#present.includes(store) ? [] : id,
+      store === undefined || !joined.includes(id) || this.#present.includes(store) ? [] : id,
     );
     const advice = 'give each member the same option backup, with a bucket or a folder that all of them share';
     const absent = missing.length > 0 && `has not been reached by ${missing.join(', ')}:`;
@@ -80,11 +92,11 @@ export class MemberCheck {
     report.set('members', problem === false ? undefined : `${problem} ${advice}`);
   }
 
-  #isDue(stores: readonly string[]): boolean {
+  #isDue(stores: readonly string[], joined: readonly string[]): boolean {
     const { group, schedule } = this.#deps;
-    const [now, key] = [performance.now(), `${group.log.lastTerm} ${stores.join()}`];
+    const [now, key] = [performance.now(), `${group.log.lastTerm} ${stores.join()} ${joined.join()}`];
     if (key !== this.#members.key) this.#members = { key, since: now };
-    if (group.isLeader && this.leaderTerm !== group.log.lastTerm) return true;
+    if (group.isLeader && this.#leaderTerm !== group.log.lastTerm) return true;
     const [age, interval] = [now - this.#checked.at, checkIntervalOf(schedule)];
     if (this.#isLagging || stores.some((store) => !this.#present.includes(store)))
       return age >= Math.min(interval, Math.max(schedule.logInterval, RETRY_SHARE * (now - this.#members.since)));
@@ -100,7 +112,7 @@ export class MemberCheck {
     const ofEra = marked.filter(({ era }) => era === eraOf(term));
     let own: MarkedHistory | undefined = ofEra.findLast(({ hasMember }) => hasMember);
     if (own === undefined || own.id === this.#diverged) {
-      if (ofEra.length > 0) this.history = this.leaderTerm = undefined;
+      if (ofEra.length > 0) this.history = this.#leaderTerm = undefined;
       // The history may belong to a member that a follower does not know yet, or that was added during the listing.
       if (ofEra.length > 0 && !(isLeader && stores.join() === storesOf(group.configuration).join())) return;
       const generation = (ofEra.at(-1)?.generation ?? -1) + 1;
@@ -113,7 +125,7 @@ export class MemberCheck {
       await this.records.ensure(own, marked.includes(own) ? marked.slice(0, marked.indexOf(own)) : marked, stores);
     if (own.id === this.#diverged) return;
     this.history = own.id;
-    if (isLeader) this.leaderTerm = term;
+    if (isLeader) this.#leaderTerm = term;
   }
 
   /** A leader without the option reports nothing, so the followers watch its work. */
