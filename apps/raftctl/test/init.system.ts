@@ -8,6 +8,7 @@ import {
   CLUSTER_VERSION_MAX,
   type ClientTransport,
   type ProblemCheck,
+  type RaftApp,
   type RaftError,
   RaftHost,
   RESTORE_GAP,
@@ -29,7 +30,7 @@ import { expect } from 'chai';
 import { after, afterEach, before, beforeEach, describe, it } from 'mocha';
 import { run } from '../src/run.js';
 import { ELECTION_MS, TestCluster, testTerminal } from './support/cluster.js';
-import { listApp } from './support/list-app.js';
+import { listApp, slowListApp } from './support/list-app.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 
@@ -82,6 +83,7 @@ describe('raftctl init', () => {
       problems = [],
       versions,
       otherGroups = [],
+      app = listApp(),
     }: {
       ids?: string[];
       restore?: RestoreSource | undefined;
@@ -97,6 +99,7 @@ describe('raftctl init', () => {
       /** Those of an older build. */
       versions?: VersionRange;
       otherGroups?: string[];
+      app?: RaftApp;
     } = {},
   ): Promise<void> {
     const { network, nodes } = cluster;
@@ -112,7 +115,7 @@ describe('raftctl init', () => {
         async ({ restore: sent, ...found }) => {
           if (!(await startsHost)) return;
           const groups = {
-            main: { app: listApp(), restore: restore ?? sent },
+            main: { app, restore: restore ?? sent },
             ...Object.fromEntries(otherGroups.map((name) => [name, { app: listApp() }])),
           };
           const consensus = { electionTimeoutMin: ELECTION_MS, heartbeatInterval: 100 };
@@ -200,11 +203,45 @@ describe('raftctl init', () => {
       await startWith();
       const terminal = testTerminal();
       expect((await cluster.ctl(['init', '--from', file], terminal)).out).to.include('is created from a backup');
-      expect(terminal.progressed.at(-1)).to.match(/^(\d+) of \1 bytes$/);
+      expect(terminal.progressed.findLast((line) => /^\d/.test(line))).to.match(/^(\d+) of \1 bytes$/);
       const read = await cluster.nodes.get('n1')?.group('main').read(new Uint8Array());
       expect(new TextDecoder().decode(read?.value)).to.equal('saved');
       expect(statusOf('n1')?.clusterVersion).to.equal(1);
       expect(await failure()).to.include('a cluster exists already, so nothing was restored');
+    });
+
+    it('shows the load of a slow member, and ends after it', async () => {
+      using slow = slowListApp();
+      await startWith({ n3: { spool, app: slow.app } });
+      const terminal = testTerminal();
+      const restoring = cluster.ctl(['init', '--from', file], terminal);
+      await until(() => terminal.progressed.includes('n3 installs the snapshot') && slow.isHeld(), 'the progress');
+      expect(terminal.out).to.deep.equal([]);
+      slow.release();
+      const { code, err } = await restoring;
+      expect([code, err.includes('warning')]).to.deep.equal([0, false]);
+    });
+
+    /** The check of a declared app whose build does not fit the state. */
+    const startUnfit = (isUnfit: () => boolean) => {
+      const problem = () => (isUnfit() ? 'this build logs calls' : undefined);
+      const problems: ProblemCheck[] = [{ name: 'app', kind: 'migration', severity: 'error', problem }];
+      return startWith(Object.fromEntries(IDS.map((id) => [id, { spool, problems }])));
+    };
+
+    it('succeeds although a released build is unfit while it returns to a log of calls', async () => {
+      let reports = 0;
+      const hasApplied = () =>
+        IDS.every((id) => (statusOf(id)?.appliedIndex ?? 0) > (statusOf(id)?.snapshotIndex ?? 0));
+      await startUnfit(() => !hasApplied() || ++reports < 10);
+      expect(await cluster.json(['init', '--from', file])).to.include({ created: true, restored: true });
+    });
+
+    it('does not say that nothing was applied if a migration fails', async () => {
+      await startUnfit(() => true);
+      const { code, out, err } = await cluster.ctl(['init', '--from', file, '--json']);
+      expect(code).to.equal(1);
+      expect(out + err).to.match(/but a migration has failed.*"outcome":"unknown","retryable":false/);
     });
 
     it('fails if no majority gets the backup', async () => {

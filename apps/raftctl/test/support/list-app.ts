@@ -29,3 +29,19 @@ export function listApp(): RaftApp {
     },
   };
 }
+
+/** A list whose install of a snapshot lasts until `release`, or the end of the scope. */
+export function slowListApp(): Disposable & { readonly app: RaftApp; isHeld(): boolean; release(): void } {
+  const list = listApp();
+  let isHeld = false;
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  const install: RaftApp['install'] = async (snapshot, ...rest) => {
+    isHeld = snapshot !== undefined;
+    if (isHeld) await released;
+    return list.install(snapshot, ...rest);
+  };
+  return { app: { ...list, install }, isHeld: () => isHeld, release, [Symbol.dispose]: release };
+}

@@ -1,10 +1,13 @@
 import process from 'node:process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { warnIfNotLocal } from '@lolraft/node/internal';
 import { EXIT } from '../client/exit.js';
 import { table } from '../client/table.js';
 import { processTerminal, type Terminal } from '../client/terminal.js';
 import type { RaftClient } from '@lolraft/raft-client';
+import { isBeginning, phaseOf, requestStatus } from '@lolraft/raft-client/internal';
 import type { SnapshotPart } from '@lolraft/raft-core';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { SnapshotCollector, SnapshotCollectorOptions, StateReader } from './app-backup.js';
 import { inspectFile, saveFile } from './snapshot-file.js';
@@ -24,6 +27,23 @@ export function progress(received: number, size: number): void {
 /** The default `--timeout` of operations whose duration grows with the size of the store. */
 export const WAIT_MS = 600_000;
 
+/** The most milliseconds to wait for a node to get its first state. One without a majority never gets any. */
+const START_TIME_MS = 30_000;
+const POLL_MS = 200;
+
+/** Waits while the node has no state to take a snapshot of. If that lasts, the next request says what is wrong. */
+async function awaitState(
+  client: RaftClient,
+  node: string,
+  { timeout = Infinity, signal }: Pick<SnapshotCollectorOptions, 'timeout' | 'signal'>,
+): Promise<void> {
+  const end = performance.now() + Math.min(timeout, START_TIME_MS);
+  while (signal?.aborted !== true && performance.now() + POLL_MS < end) {
+    if (!isBeginning(phaseOf(await requestStatus(client, node, Math.min(timeout, SURVEY_TIMEOUT_MS))))) return;
+    await sleep(POLL_MS);
+  }
+}
+
 /** Has the node take a snapshot of everything it has applied, and streams the parts. */
 export async function* freshSnapshot(
   client: RaftClient,
@@ -39,6 +59,7 @@ export async function* freshSnapshot(
   });
   const { timeout, signal, onDivergence } = input;
   const options = { timeout, signal };
+  await awaitState(client, node, options);
   const divergence = onDivergence && (await client.status(node, options)).divergence;
   if (divergence !== undefined) onDivergence?.(divergence.message);
   await client.takeSnapshot(node, options);

@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT, wholeNumber } from '@lolraft/cli';
-import type { RaftClient } from '@lolraft/raft-client';
-import { groupsText } from '@lolraft/raft-client/internal';
+import { groupsText, progressText } from '@lolraft/raft-client/internal';
 import {
   type Configuration,
   DeadlineExceededError,
@@ -20,6 +19,7 @@ import { configurationOf } from '../../membership/configuration.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
 import { noteOtherGroups } from '../one-group.js';
 import { changeOtherGroups, type GroupChanges, planOtherGroups } from './all-groups.js';
+import { awaitNewVoters, leaderStatus } from './new-voters.js';
 import { checkRemovalDates } from './removal-dates.js';
 
 const INTERVAL_MS = 500;
@@ -93,6 +93,7 @@ export async function makeChange(
   others?: GroupChanges,
 ): Promise<number> {
   const { client, terminal, namedTimeout } = call;
+  const deadline = performance.now() + (namedTimeout ?? Infinity);
   await checkRemovalDates(call, changes);
   const force = call.options.force === true;
   if (force)
@@ -110,8 +111,10 @@ export async function makeChange(
     });
     watching.abort();
     await watch;
+    const problems = force ? [] : await awaitNewVoters(call, changes.flatMap(newVoters), index, deadline);
+    for (const text of problems) terminal.note(`raftctl: warning: ${text}: see "raftctl status"`);
     call.show(
-      () => `done: the membership is that of index ${index}`,
+      () => `${problems.length === 0 ? 'done: ' : ''}the membership is that of index ${index}`,
       () => ({ index }),
     );
     return EXIT.ok;
@@ -140,21 +143,19 @@ async function showIfAdded(call: OnlineCall, [change, ...others]: readonly Membe
 }
 
 /** Explains what the change is waiting for, which the timeout error does not say. */
-async function explainTimeout({ client, terminal }: OnlineCall, changes: readonly MemberChange[]): Promise<void> {
-  const line = await progress(client, changes);
+async function explainTimeout(call: OnlineCall, changes: readonly MemberChange[]): Promise<void> {
+  const { terminal } = call;
+  const line = await progress(call, changes);
   if (line === undefined) return;
   terminal.note(`raftctl: the change is not finished: ${line}`);
   terminal.note(SEE_STATUS);
   terminal.note('raftctl: if an address is wrong, correct it with "raftctl move ID ADDRESS". Then repeat this command');
 }
 
-async function showProgress(
-  { client, terminal }: OnlineCall,
-  changes: readonly MemberChange[],
-  signal: AbortSignal,
-): Promise<void> {
+async function showProgress(call: OnlineCall, changes: readonly MemberChange[], signal: AbortSignal): Promise<void> {
+  const { terminal } = call;
   for (;;) {
-    const line = await progress(client, changes, signal);
+    const line = await progress(call, changes, signal);
     if (signal.aborted) break;
     terminal.progress(line);
     await sleep(INTERVAL_MS, undefined, { signal }).catch(() => undefined);
@@ -164,25 +165,23 @@ async function showProgress(
 
 /** Ignores a failed status request: the change reports its own errors. */
 async function progress(
-  client: RaftClient,
+  call: OnlineCall,
   changes: readonly MemberChange[],
   signal?: AbortSignal,
 ): Promise<string | undefined> {
-  try {
-    return progressLine(await client.status(undefined, { signal, timeout: 2_000 }), changes);
-  } catch (error) {
-    if (error instanceof RaftError) return undefined;
-    throw error;
-  }
+  const status = await leaderStatus(call, signal);
+  return status && progressLine(status, changes);
 }
 
 /** Describes what a change waits for, from the leader's status. Undefined if it waits for nothing. */
-export function progressLine({ membership }: NodeStatus, changes: readonly MemberChange[]): string | undefined {
+export function progressLine({ membership, peers }: NodeStatus, changes: readonly MemberChange[]): string | undefined {
   const wanted = new Set(changes.flatMap(newVoters).map((id) => resolveMember(membership.members, id)));
   const notStarted = membership.members.filter(({ id, store }) => wanted.has(id) && store === undefined);
   const parts = [
     ...notStarted.map(({ id, address }) => `waits for ${id} at ${address} to be started`),
     ...membership.catchingUp.map(({ id, matchIndex, target, round }) => {
+      const loading = progressText({ peer: peers.find((peer) => peer.id === id) });
+      if (loading !== undefined) return `${id} ${loading}`;
       const percent = target === 0 ? 100 : Math.min(100, Math.floor((matchIndex / target) * 100));
       return `${id} has ${percent} % of ${target} entries (round ${round})`;
     }),

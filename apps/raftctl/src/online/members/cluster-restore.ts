@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type CallOptions,
   type ClientConnection,
@@ -7,10 +6,12 @@ import {
   RaftError,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { isLoading, statusesOf } from '@lolraft/raft-client/internal';
+import { diagnose, phaseOf, statusesOf } from '@lolraft/raft-client/internal';
 import { checkAdmits, requestRestore, type RestoreResult, type WaitingNode } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
-import { ClusterInit, INIT_TIMEOUT, type InitResult, isInterrupted, RETRY_MS } from './cluster-init.js';
+import { ClusterInit, INIT_TIMEOUT, type InitResult, isInterrupted } from './cluster-init.js';
+import { awaitServing, type Round } from './serving-wait.js';
+import { START_TIME } from './starting-members.js';
 
 /** A node does not respond while it stores the backup. That may take this many times as long as it took to send. */
 const IMPORT_FACTOR = 10;
@@ -21,6 +22,11 @@ export interface BackupStream {
   readonly size?: number | undefined;
 }
 
+interface RestoreRound extends Round {
+  /** Set once it has applied an entry after the backup. A majority has the backup then. */
+  readonly leader: string | undefined;
+}
+
 /** One run of `raftctl init --from`. Unlike a plain one, it succeeds only if it has created a cluster that serves. */
 export class ClusterRestore {
   readonly #call: OnlineCall;
@@ -28,13 +34,18 @@ export class ClusterRestore {
   readonly #init: ClusterInit;
   /** Fires only at a timeout that the user has set. */
   readonly #signal: AbortSignal;
+  /** The time of that timeout, as a value of `performance.now()`. */
+  readonly #deadline: number;
   #startedAt: number | undefined;
+  /** Since when the leader reports without a break that its build does not fit the state. */
+  #unfitSince: number | undefined;
   #isSent = false;
 
   constructor(call: OnlineCall, backup: BackupStream) {
     const { namedTimeout } = call;
     this.#call = call;
     this.#backup = backup;
+    this.#deadline = performance.now() + (namedTimeout ?? Infinity);
     this.#init = new ClusterInit(call);
     this.#signal = namedTimeout === undefined ? new AbortController().signal : AbortSignal.timeout(namedTimeout);
   }
@@ -101,53 +112,71 @@ export class ClusterRestore {
     this.#note(`${id} verifies ${sent} bytes`);
   }
 
-  /**
-   * Also waits for the app's migrations, but a slow one is no failure.
-   * @returns The leader, once it has applied an entry after the backup. A majority has the backup then.
-   */
-  async #awaitServing(address: string, { clusterId, index }: RestoreResult): Promise<string> {
-    let activeAt = performance.now();
-    const timeout = this.#call.namedTimeout ?? INIT_TIMEOUT + IMPORT_FACTOR * (activeAt - (this.#startedAt ?? 0));
-    const unfinished = `cluster ${clusterId} does not serve the backup`;
-    let migratingLeader: string | undefined;
-    while (!this.#signal.aborted && performance.now() - activeAt < timeout) {
-      await sleep(RETRY_MS);
-      const statuses = statusesOf(await this.#init.survey()).filter((status) => status.clusterId === clusterId);
-      const failed = statuses.find(({ failure }) => failure !== undefined);
-      if (failed !== undefined) throw new UnavailableError(`${unfinished}: ${failed.id}: ${failed.failure}`, 'unknown');
-      // Behind a proxy or a forwarded port, only followers may respond.
-      const {
-        leader,
-        appliedIndex = 0,
-        problems = [],
-      } = statuses.find(({ role }) => role === 'leader') ?? statuses[0] ?? {};
-      if (leader !== undefined && appliedIndex > index) {
-        if (problems.some(({ kind, severity }) => kind === 'migration' && severity === 'error'))
-          // Not retryable: a second `init` would find that the cluster exists.
-          throw new RaftError(
-            'UNAVAILABLE',
-            `cluster ${clusterId} has the data, but a migration has failed: read the log of ${leader}. ` +
-              'Keep the directories, and deploy a build without that migration, or with a corrected one',
-          );
-        if (!problems.some(({ kind }) => kind === 'migrating')) return leader;
-        migratingLeader = leader;
-      }
-      if (statuses.some(isLoading)) activeAt = performance.now();
-      const node = statuses.length === 0 ? await this.#init.waitingAt(address) : undefined;
-      if (node !== undefined && node.running === undefined)
-        throw new UnavailableError(
-          `${node.id} was restarted before it had stored the backup: read its log, and run this command again`,
-          'not_applied',
-        );
-    }
-    if (migratingLeader !== undefined) {
-      this.#call.terminal.note('raftctl: warning: the migrations have not ended yet: see "raftctl status"');
-      return migratingLeader;
-    }
-    throw new DeadlineExceededError(
-      'unknown',
-      `${unfinished} yet: read the log of ${address}, and start all members. If "raftctl status" then says that ` +
-        'they wait, run this command again',
-    );
+  /** Also waits for the app's migrations, but a slow one is no failure. @returns The leader. */
+  async #awaitServing(address: string, result: RestoreResult): Promise<string> {
+    const { namedTimeout, terminal } = this.#call;
+    const idleTimeout = namedTimeout ?? INIT_TIMEOUT + IMPORT_FACTOR * (performance.now() - (this.#startedAt ?? 0));
+    let lastLeader: string | undefined;
+    const { isDone } = await awaitServing(terminal, { idleTimeout, deadline: this.#deadline }, async () => {
+      const round = await this.#survey(address, result);
+      lastLeader = round.leader ?? lastLeader;
+      return round;
+    });
+    if (lastLeader === undefined)
+      throw new DeadlineExceededError(
+        'unknown',
+        `${unserved(result)} yet: read the log of ${address}, and start all members. If "raftctl status" then says ` +
+          'that they wait, run this command again',
+      );
+    if (isDone) return lastLeader;
+    if (this.#unfitSince !== undefined) throw failedMigration(result, lastLeader);
+    terminal.note('raftctl: warning: the migrations have not ended yet: see "raftctl status"');
+    return lastLeader;
   }
+
+  /** @throws {RaftError} if the cluster will not serve the backup by itself. */
+  async #survey(address: string, result: RestoreResult): Promise<RestoreRound> {
+    const responses = (await this.#init.survey()).filter(
+      (each) => 'error' in each || each.status.clusterId === result.clusterId,
+    );
+    const statuses = statusesOf(responses);
+    const failed = statuses.find((status) => phaseOf({ status }) === 'stopped');
+    if (failed !== undefined)
+      throw new UnavailableError(`${unserved(result)}: ${failed.id}: ${failed.failure}`, 'unknown');
+    // Behind a proxy or a forwarded port, only followers may respond.
+    const status = statuses.find(({ role }) => role === 'leader') ?? statuses[0];
+    if (status === undefined) await this.#checkNotRestarted(address);
+    const phase = phaseOf({ status }, result.index + 1);
+    const leader = ['migrating', 'unfit', 'serving'].includes(phase) ? status?.leader : undefined;
+    this.#unfitSince = phase === 'unfit' ? (this.#unfitSince ?? performance.now()) : undefined;
+    if (leader !== undefined && this.#unfitSince !== undefined) {
+      // A released build that logs calls, and so names no migration, is also unfit while it converts a log of changes.
+      const isCertain = status?.lastMigration !== undefined || performance.now() - this.#unfitSince >= START_TIME;
+      if (isCertain) throw failedMigration(result, leader);
+    }
+    return { isDone: leader !== undefined && phase === 'serving', members: diagnose(responses).members, leader };
+  }
+
+  async #checkNotRestarted(address: string): Promise<void> {
+    const node = await this.#init.waitingAt(address);
+    if (node !== undefined && node.running === undefined)
+      throw new UnavailableError(
+        `${node.id} was restarted before it had stored the backup: read its log, and run this command again`,
+        'not_applied',
+      );
+  }
+}
+
+function unserved({ clusterId }: RestoreResult): string {
+  return `cluster ${clusterId} does not serve the backup`;
+}
+
+/** The cluster exists, so the outcome is not `not_applied`, and a second `init` cannot help. */
+function failedMigration({ clusterId }: RestoreResult, leader: string): RaftError {
+  return new RaftError(
+    'UNAVAILABLE',
+    `cluster ${clusterId} has the data, but a migration has failed: read the log of ${leader}. ` +
+      'Keep the directories, and deploy a build without that migration, or with a corrected one',
+    { outcome: 'unknown' },
+  );
 }
