@@ -1,4 +1,11 @@
-import { ChangeInProgressError, ClusterVersionError, EntryKind, type RaftError, waitFor } from '@lolraft/raft-core';
+import {
+  ChangeInProgressError,
+  ClusterVersionError,
+  EntryKind,
+  type RaftError,
+  supports,
+  waitFor,
+} from '@lolraft/raft-core';
 import { raiseWhenPossible, tryRaise, versionedGroup, type VersionWish } from '@lolraft/raft-core/internal';
 import { CHECKPOINTS_SINCE, STATE_FILES_SINCE, USERS_SINCE } from '../machine/state/commands-since.js';
 import { readNewRevisions } from '../machine/state/new-revisions.js';
@@ -8,6 +15,8 @@ import type { StoreDeps } from './store-deps.js';
 const FIRST_USE_TIMEOUT_MS = 1_000;
 /** How long commands get the failure of a first use before the next attempt. */
 const FAILURE_CACHE_MS = 1_000;
+/** How long after its own start a leader expects the members that it has not met yet. */
+const START_TIME_MS = 30_000;
 
 /**
  * The cluster versions that a store wants. Each raise waits for absent members.
@@ -92,8 +101,16 @@ export class StoreVersion {
     await raiseWhenPossible(group, clock, () => (clock.now() < end ? wish : undefined), { timeout });
     // If the version is still missing, this last attempt gives the reason.
     const error = await tryRaise(versionedGroup(group, timeout), wish);
-    this.#failure = error && { error: asRefusal(error, version), at: clock.now() };
+    this.#failure = error && { error: asRefusal(error, version, this.#awaitsMembers(version)), at: clock.now() };
     this.#isRaisingForUse = false;
+  }
+
+  /** Whether only members that may still be starting prevent the raise. */
+  #awaitsMembers(version: number): boolean {
+    const { group } = this.#deps;
+    const builds = group.memberBuilds;
+    const isStarting = (group.status().uptime ?? Infinity) < START_TIME_MS && builds.includes(undefined);
+    return isStarting && builds.every((build) => build === undefined || supports(build, version));
   }
 
   close(): void {
@@ -102,7 +119,8 @@ export class StoreVersion {
   }
 }
 
-function asRefusal(error: RaftError, version: number): RaftError {
-  if (error instanceof ClusterVersionError) return new ClusterVersionError(error.message);
+/** Clients retry a `ChangeInProgressError` within their timeout. */
+function asRefusal(error: RaftError, version: number, awaitsMembers: boolean): RaftError {
+  if (error instanceof ClusterVersionError && !awaitsMembers) return new ClusterVersionError(error.message);
   return new ChangeInProgressError(`the cluster version could not be raised to ${version} yet: ${error.message}`);
 }

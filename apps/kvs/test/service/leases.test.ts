@@ -187,6 +187,24 @@ describe('the first use of leases', function () {
     await cluster.done(cluster.client(leader.id).leases.grant(1_000));
   });
 
+  it('waits for a member of a new store that starts late', async () => {
+    await using cluster = await Cluster.start(3, { absent: 'n3' });
+    const granted = cluster.client('n1', 'n2').leases.grant(60_000);
+    granted.catch(() => undefined);
+    await cluster.clock.advance(3_000);
+    await cluster.start(['n3']);
+    await cluster.done(granted);
+    expect(versionOf(await cluster.leader())).to.be.above(1);
+  });
+
+  it('is rejected at once if a member has stayed away since long before', async () => {
+    await using cluster = await Cluster.start(3, { absent: 'n3' });
+    await cluster.clock.advance(31_000);
+    const refusal = await cluster.fails(cluster.client('n1', 'n2').leases.grant(60_000));
+    expect(refusal).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });
+    expect(refusal.message).to.include('n3 is not connected');
+  });
+
   it('finds the version of an upgraded store as it was, also under a leader that began with an empty log', async () => {
     await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } }, absent: 'n3' });
     await cluster.done(cluster.client('n1', 'n2').put('a', '1'));
