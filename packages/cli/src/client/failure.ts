@@ -23,7 +23,12 @@ export function isUserFacing(error: unknown): error is UserFacingError {
   );
 }
 
-/** Formats an error as one line of text or JSON. @param app The fields of an `AppError` to show too. */
+/** Keeps the lines of a message. The indent prevents users' text from passing for a line of the program. */
+function indented(message: string): string {
+  return message.split('\n').map(printable).join('\n  ');
+}
+
+/** Formats an error as text, or as one line of JSON. @param app The fields of an `AppError` to show too. */
 export function describeFailure(
   program: string,
   error: UserFacingError,
@@ -35,7 +40,7 @@ export function describeFailure(
     withAdvice(error) +
     (hasReason(error, 'UNKNOWN_CA') ? ". Pass the cluster's CA with --tls-ca, and check that it has not expired" : '');
   if (json) return printableJson({ error: { code, message, outcome, retryable, ...app } });
-  const text = printable(app === undefined ? message : `${app.appCode}: ${message}`);
+  const text = indented(app === undefined ? message : `${app.appCode}: ${message}`);
   const data = app?.data === undefined ? '' : ` ${printableJson(app.data)}`;
   return `${program}: ${text}${data}${outcome === 'unknown' ? ' (it may have been applied all the same)' : ''}`;
 }
