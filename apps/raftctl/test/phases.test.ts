@@ -1,9 +1,11 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import type { ClientTransport } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { run } from '../src/run.js';
 import { TestCluster, testTerminal } from './support/cluster.js';
 import { bytes, slowListApp } from './support/list-app.js';
 
@@ -62,9 +64,23 @@ describe('a member that is on its way to serving', function () {
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-phases-'));
     try {
       const file = path.join(folder, 'backup');
-      const saving = cluster.ctl(['snapshot', 'save', file, '--node', 'mem:n2', '--group', 'main']);
+      const clients = cluster.network.client();
+      let [requests, hasEnded] = [0, false];
+      const transport: ClientTransport = {
+        async connect(address, options) {
+          const connection = await clients.connect(address, options);
+          const call = connection.call.bind(connection);
+          connection.call = (request, callOptions) => call(request, callOptions).finally(() => requests++);
+          return connection;
+        },
+      };
+      const saving = run(['snapshot', 'save', file, '--node', 'mem:n2', '--group', 'main'], {
+        terminal: testTerminal(),
+        connect: ({ group }) => ({ transport, endpoints: ['mem:n2'], group, timeout: 10_000 }),
+      }).finally(() => (hasEnded = true));
+      await until(() => hasEnded || requests >= 5, 'the command has found the node without a state');
       await cluster.json(['add', 'n2', 'mem:n2']);
-      expect(await saving).to.include({ code: 0 });
+      expect(await saving).to.equal(0);
       expect(existsSync(file)).to.equal(true);
     } finally {
       rmSync(folder, { recursive: true });
