@@ -35,7 +35,7 @@ const POLL_MS = 200;
 async function awaitState(
   client: RaftClient,
   node: string,
-  { timeout = Infinity, signal }: Pick<SnapshotCollectorOptions, 'timeout' | 'signal'>,
+  { timeout = Infinity, signal }: Partial<SnapshotCollectorOptions>,
 ): Promise<void> {
   const end = performance.now() + Math.min(timeout, START_TIME_MS);
   while (signal?.aborted !== true && performance.now() + POLL_MS < end) {
