@@ -18,6 +18,7 @@ export {
 } from './node/bootstrap/init-service.js';
 export type { InitHooks, WaitingControl } from './node/bootstrap/init-hooks.js';
 export { type BackupSpool, checkAdmits } from './node/bootstrap/sent-backup.js';
+export { classifyStore, type StoreClass } from './node/bootstrap/store-class.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
 export * from './internal/compare-clocks.js';
 export type { BackupStatus, FailedCheck, HostCondition, LastMigration } from './model/service.js';

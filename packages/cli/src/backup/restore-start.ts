@@ -1,4 +1,5 @@
-import { IdentityMismatchError, type StoredState } from '@lolraft/raft-core';
+import { IdentityMismatchError } from '@lolraft/raft-core';
+import type { StoreClass } from '@lolraft/raft-core/internal';
 import type { Settings } from '../settings/settings.js';
 
 type RestoreSettings = Pick<Settings, 'restore' | 'join' | 'initial' | 'dataDir' | 'bootstrap'>;
@@ -13,10 +14,9 @@ function restoresAutomatically({ restore, join, initial, bootstrap }: RestoreSet
  * wait without end, and the other members would wait for it.
  * @throws {IdentityMismatchError}
  */
-export function refuseStartWithoutBackup(settings: RestoreSettings, { groups }: StoredState): void {
-  if (!restoresAutomatically(settings) || groups.length === 0) return;
-  // A restored log begins after its snapshot, and a replica that waits for a leader's state has no members.
-  if (groups.every(({ lastIndex, snapshot }) => lastIndex === 0 && snapshot.configuration.voters.length > 0))
+export function refuseStartWithoutBackup(settings: RestoreSettings, { kind }: StoreClass): void {
+  // A restored store is `used`, because its log begins after the backup.
+  if (restoresAutomatically(settings) && (kind === 'prepared' || kind === 'recorded'))
     throw new IdentityMismatchError(
       `${settings.restore} cannot be restored: the data directory ${settings.dataDir} was made by a start without ` +
         'it, for another cluster. The directory has no data: delete it, and start the node again',

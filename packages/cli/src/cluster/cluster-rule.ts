@@ -7,7 +7,7 @@ import {
   type RaftHost,
   type StoredState,
 } from '@lolraft/raft-core';
-import { initialMembersOf } from '@lolraft/raft-core/internal';
+import { classifyStore, initialMembersOf } from '@lolraft/raft-core/internal';
 import { refuseStartWithoutBackup } from '../backup/restore-start.js';
 import type { Settings } from '../settings/settings.js';
 
@@ -26,10 +26,10 @@ export function clusterRule(
   const addresses = join ?? members.filter((member) => member.id !== id).map(({ address }) => address);
   const search = { ...calls, addresses, group: settings.groups[0] ?? '' };
   const clusterOf = async (stored: StoredState): Promise<ClusterOption | undefined> => {
-    const { identity, groups } = stored;
+    const { identity, kind } = classifyStore(stored);
     if (isManual(settings)) {
       // A node with data cannot tell whether a group that it lacks exists elsewhere. So only `initial` creates one.
-      const mayAddGroups = initial === 'new' && identity !== undefined && groups.some(({ lastIndex }) => lastIndex > 0);
+      const mayAddGroups = initial === 'new' && identity !== undefined && kind === 'used';
       return mayAddGroups ? { id: clusterId ?? identity.cluster } : undefined;
     }
     if (join !== undefined) return { id: await clusterToJoin(stored, search, settings.joinTimeout, log) };
@@ -41,7 +41,7 @@ export function clusterRule(
     join,
     clusterId,
     async resolve(stored) {
-      refuseStartWithoutBackup(settings, stored);
+      refuseStartWithoutBackup(settings, classifyStore(stored));
       const cluster = await clusterOf(stored);
       return cluster && { cluster, initial, members };
     },

@@ -17,6 +17,7 @@ import {
   type SnapshotStore,
   StorageFormatError,
 } from '@lolraft/raft-core';
+import { classifyStore } from '@lolraft/raft-core/internal';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { parseListen, type TlsOptions } from '@lolraft/transport-kit';
 import type { Logger } from 'pino';
@@ -102,7 +103,7 @@ export async function serve<Own extends object>(
         const warning = ignoredRestore(settings, stored);
         if (warning !== undefined) warn(warning);
         const source = restoreOptionOf(settings);
-        const isNew = stored.groups.length + (stored.removed?.length ?? 0) === 0 && settings.join === undefined;
+        const isNew = classifyStore(stored).kind === 'empty' && settings.join === undefined;
         let { backup } = app;
         if (source !== undefined && isNew) {
           madeFile = await fetch(source);

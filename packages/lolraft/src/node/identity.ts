@@ -16,23 +16,15 @@ import {
   membersOf,
   type StoredState,
 } from '@lolraft/raft-core';
-import { initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
+import { classifyStore, initialMembersOf, wasRestored } from '@lolraft/raft-core/internal';
 import { checkFolderName } from './folder-name.js';
 import type { Network } from './network.js';
 import { type CheckedOptions, restoreName } from './options.js';
-import { DIRECTORY, hasJoinedShards, hasShards } from './stored-shards.js';
+import { DIRECTORY, hasShards } from './stored-shards.js';
 import type { Stores } from './stores.js';
 
 /** Milliseconds for which a node that joins shards waits for a host to respond. */
 const JOIN_TIMEOUT = 60_000;
-
-/** Whether no leader has written to this storage. It may hold a restored backup, which binds no member to a store. */
-function isEmpty({ groups }: StoredState): boolean {
-  return groups.every(
-    ({ lastIndex, snapshot }) =>
-      lastIndex === snapshot.index && snapshot.configuration.voters.every(({ store }) => store === undefined),
-  );
-}
 
 function hasBootstrapped(peers: readonly Peer[], id: string): boolean {
   return peers.some((peer) => peer.clusterId === id && peer.hasBootstrapped);
@@ -74,8 +66,8 @@ export class ClusterIdentity implements ClusterRule {
   async resolve(stored: StoredState, signal: AbortSignal): Promise<Membership | undefined> {
     const { join = false, bootstrap, restore, clusterId } = this.#options;
     if ('dev' in this.#options && this.#options.dev === true) return this.#forDevelopment(stored);
-    const { identity, groups } = stored;
-    const isUsed = groups.length > 0 || hasJoinedShards(stored);
+    const { identity, hasGroups, hasJoinedShards } = classifyStore(stored);
+    const isUsed = hasGroups || hasJoinedShards;
     if (isUsed) await checkFolderName(this.#stores, this.name);
     if (identity !== undefined && identity.node !== this.#network.id)
       throw new IdentityMismatchError(
@@ -114,7 +106,7 @@ export class ClusterIdentity implements ClusterRule {
     const { name } = this.#stores;
     if (this.#group !== DIRECTORY && hasShards(stored))
       throw new InvalidArgumentError(`${name} has shards, so app must be the result of shardApp`);
-    if (this.#group === DIRECTORY && !hasShards(stored) && !isEmpty(stored))
+    if (this.#group === DIRECTORY && !hasShards(stored) && classifyStore(stored).hasBootstrapped)
       throw new InvalidArgumentError(
         this.#options.restore === undefined
           ? `${name} has the data of an app without shards. Save a backup of it, and restore that into new folders`
@@ -123,17 +115,15 @@ export class ClusterIdentity implements ClusterRule {
   }
 
   #checkRestoredBefore(file: string, stored: StoredState): void {
-    const hasJoined = hasJoinedShards(stored) || (hasShards(stored) && !isEmpty(stored));
+    const store = classifyStore(stored);
+    const hasJoined = store.hasJoinedShards || (hasShards(stored) && store.hasBootstrapped);
     // Of all shards, only the first shows a restore, and it may be on other nodes.
     if (hasJoined && !stored.groups.some(({ group, lastIndex }) => group === DEFAULT_GROUP && lastIndex > 0)) {
       this.#options.log(`${file} is not read: ${this.#stores.name} is in use. Remove the option restore`);
       return;
     }
     // After `raftctl init`, a follower has no members until the leader has sent it the state.
-    const waitsForState =
-      this.#options.bootstrap === 'manual' &&
-      stored.groups.every(({ lastIndex, snapshot }) => lastIndex === 0 && snapshot.configuration.voters.length === 0);
-    if (waitsForState) return;
+    if (this.#options.bootstrap === 'manual' && store.kind === 'joining') return;
     if (!wasRestored(stored))
       throw new InvalidArgumentError(`restore needs a new folder, but ${this.#stores.name} is in use by a cluster`);
     this.#options.log(`${file} is not read: ${this.#stores.name} was restored before. Remove the option restore`);
@@ -162,11 +152,12 @@ export class ClusterIdentity implements ClusterRule {
 
   async #forUsedStorage(id: string, stored: StoredState): Promise<Membership> {
     const { cluster, join = false } = this.#options;
+    const store = classifyStore(stored);
     if (id === this.#ownId) {
-      if (!join && isEmpty(stored)) this.#refuseConflict(await probePeers(this.#search));
+      if (!join && !store.hasBootstrapped) this.#refuseConflict(await probePeers(this.#search));
       return this.#asConfigured();
     }
-    if (wasRestored(stored) || hasJoinedShards(stored)) return this.#existing(id);
+    if (wasRestored(stored) || store.hasJoinedShards) return this.#existing(id);
     if (this.beganWithFewer(id)) return this.#inSmallerCluster(id);
     if (join && (await probePeers(this.#search)).some((peer) => peer.clusterId === id && peer.clusterName === cluster))
       return this.#existing(id);
@@ -194,7 +185,7 @@ export class ClusterIdentity implements ClusterRule {
    */
   async #addedMajority(id: string, stored: StoredState): Promise<readonly MemberOption[] | undefined> {
     const group = stored.groups.find((each) => each.group === this.#group);
-    if (group === undefined || isEmpty(stored)) return undefined;
+    if (group === undefined || !classifyStore(stored).hasBootstrapped) return undefined;
     const former = membersOf(group.snapshot.configuration);
     const added = this.members.filter((member) => !former.some((each) => each.id === member.id));
     const keepsAll = former.length > 0 && former.length + added.length === this.members.length;

@@ -13,14 +13,13 @@ import {
   textLog,
 } from '@lolraft/node/internal';
 import type { MaybePromise, RaftHost, RestoreSource } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { classifyStore, errorMessage } from '@lolraft/raft-core/internal';
 import { recordFolderName } from './folder-name.js';
 import { ClusterIdentity } from './identity.js';
 import { type Network, networkOf } from './network.js';
 import { openBucket } from './open-bucket.js';
 import { type CheckedOptions, isManual, restoreName } from './options.js';
 import { Shutdown } from './shutdown.js';
-import { hasJoinedShards } from './stored-shards.js';
 import { DIRECTORY } from './stored-shards.js';
 import { openStores } from './stores.js';
 
@@ -132,8 +131,8 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
         restorePlan: kind.restorePlan,
         openSent: (sent) => kind.openBackup(sent),
         async open(stored, fetch) {
-          const { groups, removed = [] } = stored;
-          isNew = groups.length + removed.length === 0 && !hasJoinedShards(stored);
+          const store = classifyStore(stored);
+          isNew = store.kind === 'empty' && !store.hasJoinedShards;
           return source !== undefined && isNew && options.join !== true
             ? kind.openBackup(await fetch(source))
             : undefined;

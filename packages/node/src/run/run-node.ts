@@ -14,7 +14,7 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
-import { type BackupSpool, isBootstrapRecord } from '@lolraft/raft-core/internal';
+import { type BackupSpool, classifyStore, isBootstrapRecord } from '@lolraft/raft-core/internal';
 import { Archiver } from '../archive/archiver.js';
 import { openArchive } from '../archive/location.js';
 import type { CheckedBackup, RestoreOptions } from '../archive/options.js';
@@ -244,11 +244,12 @@ async function findStart(
   files.checkMigration(files.warn);
   const transport = options.waitingTransport;
   const wait = { id, group, storage, clients, credential, restore: given, spool, signal, transport };
-  const isEmpty = stored.groups.length + (stored.removed?.length ?? 0) === 0;
+  const store = classifyStore(stored);
+  const isEmpty = store.kind === 'empty';
   const archive = isEmpty && given === undefined ? check : undefined;
   const { restore = given, ...membership } = await findMembership(cluster, configured, archive, wait, log);
   const joins = configured === undefined && !isBootstrapRecord(membership.members);
-  if (restore !== undefined && stored.groups.length === 0 && joins)
+  if (restore !== undefined && !store.hasGroups && joins)
     log.warn(
       {},
       `${backup.file} is not used: this node joins a cluster that exists, and gets its state from the leader`,
@@ -278,11 +279,12 @@ async function placedRestore(
   { backup }: RunOptions,
   optionsOf: NonNullable<AppParts['placedGroup']>,
   { cluster, initial, members }: Membership,
-  { identity, groups, removed = [] }: StoredState,
+  stored: StoredState,
   restore: RestoreSource | undefined,
 ): Promise<Partial<Pick<HostOptions, 'cluster' | 'groups'>>> {
   if ('id' in cluster) return {};
-  if (identity !== undefined && groups.length + removed.length > 0) {
+  const { identity, removed = [] } = stored;
+  if (identity !== undefined && classifyStore(stored).kind !== 'empty') {
     // The backup is not read again, and only the first group shows that there was one.
     const mayBeRestored = backup.file !== undefined || removed.includes(DEFAULT_GROUP);
     return mayBeRestored ? { cluster: { id: identity.cluster, name: cluster.name } } : {};

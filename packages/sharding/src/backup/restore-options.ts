@@ -1,5 +1,5 @@
 import { groupId, type GroupOptions, type HostOptions } from '@lolraft/raft-core';
-import { wasRestored } from '@lolraft/raft-core/internal';
+import { classifyStore, wasRestored } from '@lolraft/raft-core/internal';
 import { warnings } from '../group/warnings.js';
 import type { ShardRuntimeOptions } from '../host/shard-runtime-options.js';
 import { joinShards } from './join-shards.js';
@@ -32,8 +32,8 @@ async function findOptions(
     initial === 'new' && members.length > 1 && members.every(({ initialStore }) => initialStore === undefined);
   if (storage === undefined || (!isOneOfSeveral && restore === undefined)) return {};
   const stored = await storage.load();
-  const { identity, groups, removed = [] } = stored;
-  if (identity === undefined || groups.length + removed.length === 0)
+  const { identity, removed = [] } = stored;
+  if (identity === undefined || classifyStore(stored).kind === 'empty')
     return isOneOfSeveral && restore !== undefined
       ? { groups: { [first]: { ...groupOptions(first), restore: joinShards(restore, app) } } }
       : {};

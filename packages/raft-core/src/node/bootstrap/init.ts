@@ -21,7 +21,7 @@ import { because, errorWithReason, type Failure, withReason } from '../../model/
 import { hostOfReplica } from '../../model/replica-ids.js';
 import type { Clock } from '../../ports/clock.js';
 import type { MountedService } from '../../ports/mounted-service.js';
-import type { RaftStorage, StoredGroup } from '../../ports/storage.js';
+import type { RaftStorage } from '../../ports/storage.js';
 import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../../ports/transport.js';
 import { bootstrapConfiguration, type MemberOption } from './bootstrap.js';
 import { checkAddresses } from './group-bootstrap.js';
@@ -38,6 +38,7 @@ import { Mounts } from '../calls/mounts.js';
 import { type RestoreSource, restoreDigest } from './restore.js';
 import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restore-conflict.js';
 import { type BackupSpool, checkAdmits, receiveBackup } from './sent-backup.js';
+import { classifyStore } from './store-class.js';
 import { systemClock } from '../system-clock.js';
 import { waitFor } from '../wait-for.js';
 import type { InitHooks, WaitingControl } from './init-hooks.js';
@@ -125,26 +126,21 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   const { members, restore, name = '', clock = systemClock(), group = DEFAULT_GROUP } = options;
   const id = nodeId(options.id);
   bootstrapConfiguration(members);
-  const { store, identity, groups, removed = [] } = await options.storage.load();
-  if (groups.length > 0 && groups.every(awaitsAutoBootstrap))
+  const stored = await options.storage.load();
+  const { store, identity } = stored;
+  const { kind } = classifyStore(stored);
+  if (kind === 'prepared')
     throw new IdentityMismatchError(
       `the data directory of ${id} was made for an automatic bootstrap, and has no data: delete it, ` +
         'and start the node again',
     );
-  if (identity !== undefined && (groups.length + removed.length > 0 || identity.node !== id))
+  if (identity !== undefined && (kind !== 'empty' || identity.node !== id))
     return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
   const ids = { clusterId: options.clusterId, boundTo: identity?.cluster };
   const accepts = { acceptsBackup: options.spool !== undefined, acceptsRequest: true };
   return await new InitWaiter(options, clock, { ...own, ...ids, ...accepts }).run(store);
-}
-
-/** Whether the group has members without stores, and an empty log. Such a group would bootstrap automatically. */
-function awaitsAutoBootstrap({ lastIndex, snapshot: { configuration } }: StoredGroup): boolean {
-  return (
-    lastIndex === 0 && configuration.voters.length > 0 && configuration.voters.every(({ store }) => store === undefined)
-  );
 }
 
 /** A node without a cluster. It ends with the first of: a bootstrap record, a cluster that exists, the signal. */
