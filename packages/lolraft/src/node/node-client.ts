@@ -7,7 +7,7 @@ import {
   type ServiceCallOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
-import { PermissionDeniedError, type RaftHost } from '@lolraft/raft-core';
+import { AbortedError, PermissionDeniedError, RaftError, type RaftHost, RemovedError } from '@lolraft/raft-core';
 import { raceAbort } from '@lolraft/raft-core/client/internal';
 import { onlyClusterWithId } from '@lolraft/raft-client/client/internal';
 import { hasPortZero, type Network, ownClientTransport } from './network.js';
@@ -18,17 +18,31 @@ const NO_TIMEOUT = 2 ** 31 - 1;
 /** The most writes that wait for the node to be added. The limits of the client do not count them. */
 const MAX_WAITING = 100;
 
+/** What the group of a node shows of its start. */
+export interface Standing {
+  readonly hasLeader: boolean;
+  readonly isMember: boolean;
+  /** Why the group has stopped. */
+  readonly failure: RaftError | undefined;
+}
+
 /**
- * The client of a node. The first members of a cluster may start minutes apart, so the default timeout does not apply
- * to writes, reads and service calls that begin before the node has seen a leader. Likewise, such a write
- * waits until a new node has been added, because only then does its certificate have the right to write.
+ * The client of a node. A call without a timeout of its own may wait for the start of the node in two ways:
+ *
+ * - The first members of a cluster may start minutes apart. So a call that begins before the node has seen a leader has
+ *   no timeout.
+ * - The certificate of a new node may write only once the node is a member. So a refused write waits for that.
+ *
+ * A removed node sees no leader and is never added, so its removal ends both waits.
  */
 export class NodeClient extends RaftClient {
   #isStarting: boolean;
-  /** Resolves once the node is a member, or the client closes. Undefined if no write waits for that. */
+  /** Resolves once the node is a member or has stopped, or the client closes. Undefined if no write waits for that. */
   #added: Promise<void> | undefined;
   #resolveAdded: (() => void) | undefined;
   #waiting = 0;
+  /** Aborts the calls that have no timeout. Its reason is the `RemovedError`. */
+  readonly #removal = new AbortController();
 
   constructor(options: RaftClientOptions) {
     super(options);
@@ -37,28 +51,26 @@ export class NodeClient extends RaftClient {
       this.#added = new Promise((resolve) => (this.#resolveAdded = resolve));
   }
 
-  /** Retries the writes that were refused because the node was not a member. */
-  releaseWrites(): void {
-    this.#added = undefined;
-    this.#resolveAdded?.();
+  /** Call it with the standing at the start, and after each change. */
+  follow({ hasLeader, isMember, failure }: Standing): void {
+    if (failure instanceof RemovedError) this.#removal.abort(failure);
+    else if (hasLeader) this.#isStarting = false;
+    if (isMember || failure !== undefined) this.#releaseWrites();
   }
 
   override close(): Promise<void> {
-    this.releaseWrites();
+    this.#releaseWrites();
     return super.close();
-  }
-
-  leaderSeen(): void {
-    this.#isStarting = false;
   }
 
   override writeThen(payload: Uint8Array, options: WriteOptions | undefined, end: AnswerEnd): void {
     const added = options?.timeout === undefined ? this.#added : undefined;
-    super.writeThen(payload, this.#withTimeout(options), added ? this.#retryAfter(added, options, end) : end);
+    const retrying = added ? this.#retryAfter(added, options, end) : end;
+    super.writeThen(payload, this.#withTimeout(options), this.#withRemoval(retrying));
   }
 
   override readThen(payload: Uint8Array, options: ReadOptions | undefined, end: AnswerEnd): void {
-    super.readThen(payload, this.#withTimeout(options), end);
+    super.readThen(payload, this.#withTimeout(options), this.#withRemoval(end));
   }
 
   override call(
@@ -67,7 +79,23 @@ export class NodeClient extends RaftClient {
     payload: Uint8Array,
     options?: ServiceCallOptions,
   ): Promise<Uint8Array> {
-    return super.call(service, method, payload, this.#withTimeout(options));
+    return super.call(service, method, payload, this.#withTimeout(options)).catch((error: unknown) => {
+      throw removalOr(error);
+    });
+  }
+
+  /** Retries the writes that were refused because the node was not a member. */
+  #releaseWrites(): void {
+    this.#added = undefined;
+    this.#resolveAdded?.();
+  }
+
+  #withRemoval(end: AnswerEnd): AnswerEnd {
+    if (!this.#isStarting) return end;
+    return {
+      resolve: (answer) => end.resolve(answer),
+      reject: (error, request) => end.reject(removalOr(error), request),
+    };
   }
 
   #retryAfter(added: Promise<void>, options: WriteOptions | undefined, end: AnswerEnd): AnswerEnd {
@@ -84,8 +112,17 @@ export class NodeClient extends RaftClient {
   }
 
   #withTimeout<O extends CallerOptions>(options: O | undefined): O | CallerOptions | undefined {
-    return this.#isStarting && options?.timeout === undefined ? { ...options, timeout: NO_TIMEOUT } : options;
+    if (!this.#isStarting || options?.timeout !== undefined) return options;
+    const signal = AbortSignal.any([this.#removal.signal, ...(options?.signal === undefined ? [] : [options.signal])]);
+    return { ...options, timeout: NO_TIMEOUT, signal };
   }
+}
+
+/** Reports an abort by the removal as that removal. It keeps the outcome, since another member may have the write. */
+function removalOr(error: unknown): unknown {
+  if (!(error instanceof AbortedError && error.cause instanceof RemovedError)) return error;
+  const { outcome, cause } = error;
+  return outcome === cause.outcome ? cause : new RaftError(cause.code, cause.message, { outcome, cause });
 }
 
 /** How a node calls its own cluster. */

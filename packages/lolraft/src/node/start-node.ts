@@ -126,15 +126,13 @@ export async function startNode<C, R, Q, A>(
   const client = new NodeClient(ownClientOptions(started.host, started.network, options));
   client.homeAddress = raft.address;
   started.onClose(() => client.close());
-  const onState = ({ leader }: { readonly leader: string | undefined }): void => {
-    if (leader !== undefined) client.leaderSeen();
+  const group = started.host.group(DEFAULT_GROUP);
+  const follow = (): void => {
+    const isMember = findMember(group.configuration, started.host.id) !== undefined;
+    client.follow({ hasLeader: group.status().leader !== undefined, isMember, failure: group.failure });
   };
-  onState(raft.status());
-  raft.events.on('state', onState);
-  if (raft.status().membership.members.some(({ id }) => id === started.host.id)) client.releaseWrites();
-  raft.events.on('configuration', ({ configuration }) => {
-    if (findMember(configuration, started.host.id) !== undefined) client.releaseWrites();
-  });
-  raft.events.on('stopped', () => client.releaseWrites());
+  // The group may have stopped already, so its events alone do not suffice.
+  follow();
+  for (const event of ['state', 'configuration', 'stopped'] as const) raft.events.on(event, follow);
   return { ...started, raft, client, codec };
 }
