@@ -5,7 +5,7 @@ export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-scanner.js';
 export { readSessionTable } from './node/snapshots/format/read-session-table.js';
 export { classifyBatch } from './node/group/classify-batch.js';
-export { initialMembersOf, isBootstrapRecord } from './node/bootstrap/bootstrap.js';
+export { bootstrapConfiguration, initialMembersOf, isBootstrapRecord } from './node/bootstrap/bootstrap.js';
 export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/host/start-history.js';
 export {
@@ -18,6 +18,14 @@ export {
 } from './node/bootstrap/init-service.js';
 export type { InitHooks, WaitingControl } from './node/bootstrap/init-hooks.js';
 export { type BackupSpool, checkAdmits } from './node/bootstrap/sent-backup.js';
+export {
+  type Membership,
+  mustCheckArchive,
+  planStart,
+  type StartFacts,
+  type StartPlan,
+  type WaitReason,
+} from './node/bootstrap/start-plan.js';
 export { classifyStore, type StoreClass } from './node/bootstrap/store-class.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
 export * from './internal/compare-clocks.js';

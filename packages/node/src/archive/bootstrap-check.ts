@@ -47,10 +47,16 @@ export class BootstrapCheck {
   readonly restoreIfEmpty: boolean;
   readonly #options: BootstrapCheckOptions;
   #hasWarned = false;
+  #whyNotInitialized: string | undefined;
 
   constructor(options: BootstrapCheckOptions) {
     this.restoreIfEmpty = options.restoreIfEmpty;
     this.#options = options;
+  }
+
+  /** Why the last attempt of `initialize` has created no cluster. */
+  get whyNotInitialized(): string | undefined {
+    return this.#whyNotInitialized;
   }
 
   /**
@@ -139,7 +145,6 @@ export class BootstrapCheck {
   /** Does what an operator would do with `raftctl init`, at one waiting member. It retries until the wait ends. */
   async initialize(node: WaitingControl): Promise<void> {
     const { archive, files, isAutomatic, log } = this.#options;
-    let logged: string | undefined;
     for (let attempts = 1; ; attempts++) {
       let restoringSince: number | undefined;
       let isTransient = false;
@@ -158,8 +163,8 @@ export class BootstrapCheck {
         isTransient = error instanceof RaftError && error.retryable;
       }
       if (node.signal.aborted) return;
-      if (why !== logged) log.warn({ why }, 'this node waits to create its cluster');
-      logged = why;
+      if (why !== this.#whyNotInitialized) log.warn({ why }, 'this node waits to create its cluster');
+      this.#whyNotInitialized = why;
       const pause = isTransient ? 0 : RESTORE_PAUSE_FACTOR * (performance.now() - (restoringSince ?? Infinity));
       await sleep(Math.max(pause, backoff(RETRY, attempts, Math.random)), node.signal);
     }

@@ -21,10 +21,11 @@ import type { CheckedBackup, RestoreOptions } from '../archive/options.js';
 import { renumber } from '../backup/renumber.js';
 import { RestoreFiles, type RestoreFilesOptions, type SearchArchives } from '../backup/restore-files.js';
 import { fileSpool, type OpenSent } from '../backup/spool.js';
-import { type ClusterRule, findMembership, logWaiting, type Membership } from '../cluster/membership.js';
+import { type ClusterRule, logWaiting, type Membership } from '../cluster/membership.js';
 import { identityService } from '@lolraft/raft-client/client/internal';
 import { archiveService, groupRecoveryService } from '@lolraft/raft-client/internal';
 import { followMovedMembers } from '../cluster/search.js';
+import { followStartPlan } from '../cluster/start.js';
 import { containerCheck } from '../health/container-check.js';
 import { logHost, logMissingLeader, logShardedHost } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
@@ -41,7 +42,7 @@ import { type Origin, readOrigin, writeOrigin } from '../archive/origin.js';
 
 export interface RunOptions {
   readonly id: string;
-  /** With `initializesItself`, it follows the rules of the manual bootstrap. */
+  /** If `initializesItself` holds, the rule must be that of the manual bootstrap. */
   readonly cluster: ClusterRule;
   /** The name of the app, for the archive. */
   readonly appName?: string | undefined;
@@ -63,7 +64,7 @@ export interface RunOptions {
   readonly waitingTransport: (() => MaybePromise<Transport>) | undefined;
   /** The backup from which a new cluster begins. `open` returns undefined if the node does not use it. */
   readonly backup: RestoreFilesOptions & {
-    /** Names it in messages. */
+    /** Names the backup in messages. */
     readonly file: string | undefined;
     readonly openSent: OpenSent;
     /** Whether the operator has chosen the index at which a restored log begins. */
@@ -243,11 +244,12 @@ async function findStart(
   files.pause();
   files.checkMigration(files.warn);
   const transport = options.waitingTransport;
-  const wait = { id, group, storage, clients, credential, restore: given, spool, signal, transport };
   const store = classifyStore(stored);
+  const wait = { id, group, storage, clients, credential, restore: given, spool, signal, transport };
+  const plan = await followStartPlan(cluster, { ...wait, store, configured, archive: check }, log);
+  const { membership, restore } = plan;
   const isEmpty = store.kind === 'empty';
-  const archive = isEmpty && given === undefined ? check : undefined;
-  const { restore = given, ...membership } = await findMembership(cluster, configured, archive, wait, log);
+  // A member that a bootstrap record names takes part in the restore, even if another member has written the record.
   const joins = configured === undefined && !isBootstrapRecord(membership.members);
   if (restore !== undefined && !store.hasGroups && joins)
     log.warn(
@@ -285,7 +287,7 @@ async function placedRestore(
   if ('id' in cluster) return {};
   const { identity, removed = [] } = stored;
   if (identity !== undefined && classifyStore(stored).kind !== 'empty') {
-    // The backup is not read again, and only the first group shows that there was one.
+    // A restart does not read the backup, so it cannot derive the id. Only the log of the first group shows a restore.
     const mayBeRestored = backup.file !== undefined || removed.includes(DEFAULT_GROUP);
     return mayBeRestored ? { cluster: { id: identity.cluster, name: cluster.name } } : {};
   }

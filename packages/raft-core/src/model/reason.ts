@@ -44,7 +44,7 @@ export interface ReasonFacts {
   readonly node?: string | undefined;
   /** With `OTHER_CLUSTER`: the cluster of the node that refuses. */
   readonly cluster?: string | undefined;
-  /** With `NOT_INITIALIZED`: a member that refuses the waiting node, and why. */
+  /** With `NOT_INITIALIZED`: a member that refuses the waiting node, and why. Without `peer`: why the node waits. */
   readonly peer?: string | undefined;
   readonly refusal?: Failure | undefined;
   /** With `OTHER_GROUPS`: all groups of the host. Absent if there are too many to send. */

@@ -155,7 +155,10 @@ export namespace lol {
             /** With NOT_INITIALIZED: a member that refuses the waiting node. */
             peerId: string;
 
-            /** That refusal: its message of at most 1,024 bytes, and the `name` and `node_id` of its reason. */
+            /**
+             * That refusal: its message of at most 1,024 bytes, and the `name` and `node_id` of its reason.
+             * Without `peer_id`, the message says why the node waits.
+             */
             refusalMessage: string;
 
             /** Reason refusalName. */
@@ -203,7 +206,10 @@ export namespace lol {
                 /** With NOT_INITIALIZED: a member that refuses the waiting node. */
                 peerId?: (string|null);
 
-                /** That refusal: its message of at most 1,024 bytes, and the `name` and `node_id` of its reason. */
+                /**
+                 * That refusal: its message of at most 1,024 bytes, and the `name` and `node_id` of its reason.
+                 * Without `peer_id`, the message says why the node waits.
+                 */
                 refusalMessage?: (string|null);
 
                 /** Reason refusalName */

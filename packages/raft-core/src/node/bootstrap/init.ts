@@ -5,6 +5,7 @@ import {
   AbortedError,
   IdentityMismatchError,
   InvalidArgumentError,
+  invariant,
   MethodNotFoundError,
   ProtocolError,
   RaftError,
@@ -38,6 +39,7 @@ import { Mounts } from '../calls/mounts.js';
 import { type RestoreSource, restoreDigest } from './restore.js';
 import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restore-conflict.js';
 import { type BackupSpool, checkAdmits, receiveBackup } from './sent-backup.js';
+import { planStart } from './start-plan.js';
 import { classifyStore } from './store-class.js';
 import { systemClock } from '../system-clock.js';
 import { waitFor } from '../wait-for.js';
@@ -128,14 +130,12 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   bootstrapConfiguration(members);
   const stored = await options.storage.load();
   const { store, identity } = stored;
-  const { kind } = classifyStore(stored);
-  if (kind === 'prepared')
-    throw new IdentityMismatchError(
-      `the data directory of ${id} was made for an automatic bootstrap, and has no data: delete it, ` +
-        'and start the node again',
-    );
-  if (identity !== undefined && (kind !== 'empty' || identity.node !== id))
-    return { cluster: { id: options.clusterId ?? identity.cluster }, initial: 'existing', members };
+  const facts = { id, members, clusterId: options.clusterId, hasBackup: restore !== undefined };
+  const plan = planStart({ ...facts, store: classifyStore(stored) });
+  if (plan.type === 'refuse') throw plan.error;
+  if (plan.type === 'open' && 'id' in plan.membership.cluster)
+    return { ...plan.membership, cluster: plan.membership.cluster };
+  invariant(plan.type === 'wait', 'a manual bootstrap opens its store, refuses it, or waits');
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
   const ids = { clusterId: options.clusterId, boundTo: identity?.cluster };
@@ -160,6 +160,8 @@ class InitWaiter {
   readonly #connected = new Map<string, boolean>();
   /** Why the last search at a member has failed, although that runs. */
   readonly #refusals = new Map<string, Failure>();
+  /** The members whose cluster the last search has refused, and why. Unlike a conflict, it ends when they stop. */
+  readonly #unjoinable = new Map<string, string>();
   /** By then, the nodes of a cluster that knows this address have dialled it. */
   #listenUntil = Infinity;
   #result: Initialized | undefined;
@@ -248,7 +250,8 @@ class InitWaiter {
         refusal === undefined
           ? withReason(text, 'NOT_INITIALIZED')
           : `${text}. It cannot ask ${peer}: ${refusal.message}`;
-      return because('NOT_INITIALIZED', new UnavailableError(message, 'not_applied'), { node: id, peer, refusal });
+      const facts = { node: id, peer, refusal: refusal ?? this.#ownRefusal() };
+      return because('NOT_INITIALIZED', new UnavailableError(message, 'not_applied'), facts);
     };
     const ignore = (): void => undefined;
     return transport.start(
@@ -284,6 +287,12 @@ class InitWaiter {
         onStream: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(waiting()) }) }),
       },
     );
+  }
+
+  /** Why this node neither joins nor creates a cluster. Undefined if it only waits for `init`. */
+  #ownRefusal(): Failure | undefined {
+    const [message = this.#options.hooks?.whyWaiting?.()] = this.#unjoinable.values();
+    return message === undefined ? undefined : { message };
   }
 
   async #init(): Promise<Uint8Array> {
@@ -439,6 +448,7 @@ class InitWaiter {
     if (conflict !== undefined) {
       if (this.#conflicts.get(peer.id)?.message !== conflict.message) onConflict?.(conflict);
       this.#conflicts.set(peer.id, { peer, message: conflict.message });
+      this.#unjoinable.set(peer.id, conflict.message);
       return conflict;
     }
     const bound = membership.members.map(({ id: member, address, store }) => ({
@@ -457,9 +467,12 @@ class InitWaiter {
         connection.call({ type: 'status', group: groupId(this.#own.group) }, options),
       );
       this.#refusals.delete(peer.id);
+      this.#unjoinable.delete(peer.id);
       return response.type === 'status' && hostOfReplica(response.status.id) === peer.id ? response.status : undefined;
     } catch (error) {
       if (!(error instanceof RaftError)) throw error;
+      if (error instanceof IdentityMismatchError) this.#unjoinable.set(peer.id, error.message);
+      else this.#unjoinable.delete(peer.id);
       // Otherwise the member is down, or waits too.
       const isRefused = error instanceof ProtocolError || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code);
       if (isRefused && this.#peers.includes(peer)) {

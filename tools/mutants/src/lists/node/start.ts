@@ -1,6 +1,7 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const node = mutantsOf('packages/lolraft/src/node');
+const bootstrap = mutantsOf('packages/raft-core/src/node/bootstrap');
 
 /** Faults of how `start` finds the cluster of a node. */
 export const START: readonly Mutant[] = [
@@ -52,5 +53,19 @@ export const START: readonly Mutant[] = [
     'identity',
     'return hasSameName ? added : undefined;',
     'return hasSameName ? undefined : added;',
+  ),
+  bootstrap(
+    'a-store-with-removed-groups-begins-a-cluster',
+    'rule 21',
+    'store-class',
+    "removed.length === 0 ? 'empty'",
+    "removed.length >= 0 ? 'empty'",
+  ),
+  bootstrap(
+    'the-plan-ignores-a-backup-in-the-archive',
+    'rule 21',
+    'start-plan',
+    'if (peerHasCluster) return',
+    "if (peerHasCluster || archive === 'backup') return",
   ),
 ];
