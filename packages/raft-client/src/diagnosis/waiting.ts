@@ -1,5 +1,6 @@
 // A node that runs with an empty directory responds to each request with an error.
 import { type Failure, hasReason, readFailure } from '@lolraft/raft-core/client/internal';
+import { withAdvice } from './advice.js';
 import { refusalRemedy } from './certificates.js';
 import { errorOf, type Problem } from './problem.js';
 import { byHand, type Remedy } from './remedy.js';
@@ -17,8 +18,10 @@ export function waitingNodeId(error: Failure | undefined): string | undefined {
 /** @param error The node's error. If a member refuses the node, `remedy` cannot help yet. */
 export function waitingErrorProblem(node: string, remedy: Remedy, error?: Failure): Problem {
   const { peer, refusal } = (error && readFailure(error).facts) ?? {};
-  if (peer === undefined || refusal === undefined)
-    return errorOf('waiting', `${node} runs without data, and waits for its cluster`, remedy);
+  if (peer === undefined || refusal === undefined) {
+    const why = refusal === undefined ? '' : ` (${withAdvice(refusal.message)})`;
+    return errorOf('waiting', `${node} runs without data, and waits for its cluster${why}`, remedy);
+  }
   const text = `${node} runs without data, and cannot ask ${peer} for its cluster (${refusal.message})`;
   return errorOf('waiting', text, refusalRemedy(refusal, node, peer));
 }
