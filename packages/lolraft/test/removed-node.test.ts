@@ -1,4 +1,4 @@
-import { nodeId } from '@lolraft/raft-core';
+import { type MountedService, nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { failure, freeMembers, testNodes } from './support/cluster.js';
@@ -10,16 +10,21 @@ class Counter {
   }
 }
 
+/** Its method never responds, so a call that reaches another member does not end there. */
+const services: MountedService[] = [
+  { name: 'a.B', methods: { C: { kind: 'unary', role: 'read', handle: () => new Promise(() => undefined) } } },
+];
+
 describe('the calls at the start of a removed node', () => {
   const nodes = testNodes();
 
   /** n2 is a learner that calls only itself. */
   async function twoNodes() {
     const { n1 = '', n2 = '' } = await freeMembers(['n1', 'n2']);
-    const startFirst = () => nodes.start(new Counter(), { members: { n1 } });
+    const startFirst = () => nodes.start(new Counter(), { members: { n1 }, services });
     const first = await startFirst();
     const { clusterId } = first.raft;
-    const startSecond = () => nodes.start(new Counter(), { id: 'n2', members: { n2 }, clusterId });
+    const startSecond = () => nodes.start(new Counter(), { id: 'n2', members: { n2 }, clusterId, services });
     const second = await startSecond();
     await first.client.changeMembership([{ type: 'add', id: nodeId('n2'), address: n2, role: 'learner' }]);
     await second.write(1);
@@ -44,9 +49,8 @@ describe('the calls at the start of a removed node', () => {
     await remove();
     await first.close();
     const { client } = await startSecond();
-    // n1 cannot serve this read either, so only the removal ends it.
-    const read = failure(client.read(new Uint8Array(), { level: { type: 'local', minIndex: 2 ** 40 } }));
+    const call = failure(client.call('a.B', 'C', new Uint8Array()));
     await startFirst();
-    expect((await read).code).to.equal('REMOVED');
+    expect((await call).code).to.equal('REMOVED');
   });
 });
