@@ -1,7 +1,16 @@
 'use strict';
 // The launcher that the files in each app's bin folder load. It is copied next to the bundles, client.cjs and
 // full.cjs, and runs the one that is needed. If the bundles are stale, it runs the compiled modules instead.
-const { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } = require('node:fs');
+const {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} = require('node:fs');
 const nodeModule = require('node:module');
 const path = require('node:path');
 
@@ -9,6 +18,7 @@ const path = require('node:path');
 const LOCAL = path.join(__dirname, '../local');
 /** The bundle of a first `npm start` records no inputs, so it is stale once the compiler has built the app. */
 const isLocal = existsSync(LOCAL) || existsSync(path.join(__dirname, '../tsconfig.tsbuildinfo'));
+const isServer = process.argv[2] === 'serve';
 
 function readIfExists(file, absent = ['ENOENT']) {
   try {
@@ -49,27 +59,49 @@ function isCurrent(bundle, local = LOCAL) {
 /** Milliseconds after which a server is assumed to have run most of its startup code. */
 const STARTED_MS = 3_000;
 
+const DIGEST_BYTES = 20;
+
+function sha1(...parts) {
+  const hash = require('node:crypto').createHash('sha1');
+  for (const part of parts) hash.update(part);
+  return hash.digest();
+}
+
+/** A cache file begins with this. V8 would accept damaged code, and that of any other source of the same length. */
+function digestOf(source, code) {
+  return sha1(process.version, process.arch, source, code);
+}
+
+/** Undefined unless the file has the intact code of this source. */
+function readCodeCache(cache, source) {
+  // A cache that a server wrote is not readable by other users.
+  const bytes = readIfExists(cache, ['ENOENT', 'EACCES']);
+  const code = bytes?.subarray(DIGEST_BYTES);
+  return bytes?.subarray(0, DIGEST_BYTES).equals(digestOf(source, code)) ? code : undefined;
+}
+
 /**
  * Saves V8's code cache for a script. A command saves it on exit, when all functions that it needs are compiled. A
  * server saves it after startup, because it may never exit cleanly and V8 eventually discards code that ran only once.
  */
-function saveCodeCache(script, cache) {
+function saveCodeCache(script, cache, source) {
   let isKept = false;
   const keep = () => {
     if (isKept) return;
     isKept = true;
     const part = `${cache}.${process.pid}`;
     try {
-      writeFileSync(part, script.createCachedData());
+      const code = script.createCachedData();
+      writeFileSync(part, Buffer.concat([digestOf(source, code), code]), { mode: 0o644 });
       renameSync(part, cache);
     } catch {
-      // The checkout is another user's, or a build has just removed the folder. The next start is only slower.
+      // The disk is full, or a build has just removed the folder. The next start is only slower.
     }
   };
   setTimeout(keep, STARTED_MS).unref();
   process.once('exit', (code) => {
-    // A failed command has compiled few functions, and its cache would never be replaced.
-    if (code === 0) keep();
+    // A failed command has compiled few functions, as has `serve --check-config`. That cache would never be replaced.
+    if (code === 0 && !isServer) keep();
   });
 }
 
@@ -77,7 +109,7 @@ function saveCodeCache(script, cache) {
  * A folder for compiled code that only this user can write; undefined if there is none. Node's default is in the
  * shared temporary folder, in which another user could plant code.
  */
-function cacheFolder() {
+function userCacheFolder() {
   const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env;
   const base = XDG_CACHE_HOME || LOCALAPPDATA || (HOME && path.join(HOME, '.cache'));
   if (!base || !path.isAbsolute(base)) return undefined;
@@ -97,31 +129,37 @@ function cacheFolder() {
   }
 }
 
-/** Loads a bundle with V8's code cache. Newer versions of Node manage that cache themselves. */
+/** A checkout keeps its compiled code beside its bundles, unless it is read-only. */
+function cacheFolder() {
+  try {
+    accessSync(LOCAL, constants.W_OK);
+    return LOCAL;
+  } catch {
+    // An installed package has no such folder.
+    return userCacheFolder();
+  }
+}
+
+/** Loads a bundle with V8's code cache. Node's own cache lacks the functions that are compiled at their first call. */
 function load(bundle) {
   const file = path.join(__dirname, bundle);
-  if (nodeModule.enableCompileCache !== undefined) {
-    const folder = cacheFolder();
-    if (folder !== undefined) nodeModule.enableCompileCache(folder);
-    // Node writes the cache on exit, but a server may never exit cleanly.
-    setTimeout(() => nodeModule.flushCompileCache?.(), STARTED_MS).unref();
-    return require(file);
-  }
   // Source maps work only for files loaded with `require`.
-  if (!isLocal || process.sourceMapsEnabled) return require(file);
+  const folder = process.sourceMapsEnabled || process.env.NODE_DISABLE_COMPILE_CACHE ? undefined : cacheFolder();
+  if (folder === undefined) return require(file);
   const vm = require('node:vm');
   const [, , command = ''] = process.argv;
-  // Include the modification time: V8 would accept the cache of any bundle of the same length.
-  const key = [bundle, statSync(file).mtimeMs, process.version, /^[a-z-]+$/.test(command) ? command : ''];
-  const cache = path.join(LOCAL, key.join('-'));
-  // A cache that a server wrote is not readable by other users.
-  const cachedData = readIfExists(cache, ['ENOENT', 'EACCES']);
+  // An upgrade of the package keeps this name, so it replaces the file.
+  const key = [bundle, sha1(file).toString('hex', 0, 8), process.version, /^[a-z-]+$/.test(command) ? command : ''];
+  const cache = path.join(folder, key.join('-'));
+  const source = readFileSync(file);
+  const cachedData = readCodeCache(cache, source);
   // A bundle is ASCII, so latin1 saves the UTF-8 decoding.
-  const script = new vm.Script(nodeModule.wrap(readFileSync(file, 'latin1')), {
-    ...{ filename: file, importModuleDynamically: vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER },
-    ...(cachedData === undefined ? undefined : { cachedData }),
+  const script = new vm.Script(nodeModule.wrap(source.toString('latin1')), {
+    filename: file,
+    importModuleDynamically: vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
+    cachedData,
   });
-  if (cachedData === undefined || script.cachedDataRejected) saveCodeCache(script, cache);
+  if (cachedData === undefined || script.cachedDataRejected) saveCodeCache(script, cache, source);
   const loaded = { exports: {} };
   script.runInThisContext()(loaded.exports, nodeModule.createRequire(file), loaded, file, __dirname);
   return loaded.exports;
@@ -165,7 +203,6 @@ function runServer(run) {
 
 /** Runs the command line of this process. */
 async function start() {
-  const isServer = process.argv[2] === 'serve';
   // Coverage is counted by module.
   const isUsed = (bundle) => process.env.NODE_V8_COVERAGE === undefined && (!isLocal || isCurrent(bundle));
   // A server does not need the client bundle.

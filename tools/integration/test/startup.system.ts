@@ -10,9 +10,9 @@ import {
   rmSync,
   statSync,
   symlinkSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
-import nodeModule from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -138,29 +138,50 @@ describe('a command', function () {
     expect(error).to.include({ code: 1 }).and.to.have.property('stderr').that.includes('run "npm run build"');
   });
 
-  it('gives a newer Node a private folder for compiled code, or none', async () => {
+  it('keeps the compiled code of an installed package in a private folder, and uses only intact code', async () => {
     const home = mkdtempSync(path.join(folder, 'home-'));
+    const app = path.join(home, 'raftctl');
+    for (const name of ['bin', 'package.json', 'dist/program'])
+      cpSync(path.join(root, 'apps/raftctl', name), path.join(app, name), { recursive: true });
     const reporter = path.join(home, 'tell.cjs');
-    writeFileSync(reporter, "require('node:module').enableCompileCache = (folder) => process._rawDebug(folder);");
-    const args = ['--require', reporter, path.join(folder, 'apps/kvs/bin/kvs.cjs'), '--version'];
-    const used = async (): Promise<string> => (await run(process.execPath, args, { env: { HOME: home } })).stderr;
+    writeFileSync(reporter, REPORT_REJECTED);
+    const args = ['--require', reporter, path.join(app, 'bin/raftctl.cjs'), '--version'];
+    const version = (env = {}) => run(process.execPath, args, { env: { HOME: home, ...env } });
+    const [WITHOUT_CODE, WITH_CODE] = ['rejected: undefined\n', 'rejected: false\n'];
+    expect((await version()).stderr).to.equal(WITHOUT_CODE);
+    expect((await version()).stderr).to.equal(WITH_CODE);
     const cache = path.join(home, '.cache/lolraft');
-    expect(await used()).to.equal(`${cache}\n`);
     expect(statSync(cache).mode & 0o777).to.equal(0o700);
+
+    const file = path.join(cache, String(readdirSync(cache)[0]));
+    writeFileSync(file, readFileSync(file).fill(0, 10_000, 20_000));
+    expect((await version()).stderr).to.equal(WITHOUT_CODE);
+
+    // An upgrade may keep the length of a bundle, and npm gives all files one date.
+    const bundle = path.join(app, 'dist/program/client.cjs');
+    const { atime, mtime } = statSync(bundle);
+    writeFileSync(bundle, readFileSync(bundle, 'utf8').replace('.version(FULL_VERSION)', ".version('0123456789')"));
+    utimesSync(bundle, atime, mtime);
+    expect(await version()).to.include({ stdout: '0123456789\n', stderr: WITHOUT_CODE });
+    expect(readdirSync(cache)).to.have.length(1);
+
+    expect((await version({ NODE_DISABLE_COMPILE_CACHE: '1' })).stderr).to.equal('');
     chmodSync(cache, 0o777);
-    expect(await used()).to.equal('');
+    expect((await version()).stderr).to.equal('');
   });
 
-  it('saves the V8 code cache for the next start, even in a node that never exits', async function () {
-    // Newer versions of Node do that.
-    if ('enableCompileCache' in nodeModule) this.skip();
+  it('saves the V8 code cache for the next start, even in a node that never exits', async () => {
     const [port] = await freePorts(1);
     const app = path.join(folder, 'apps/kvs');
     const members = ['--id', 'n1', '--members', `n1=ws://127.0.0.1:${port}`, '--data-dir', path.join(folder, 'data')];
-    const node = spawn(process.execPath, [path.join(app, 'bin/kvs.cjs'), 'serve', ...members], { stdio: 'ignore' });
+    const serve = [path.join(app, 'bin/kvs.cjs'), 'serve', ...members];
+    const isKept = (): boolean => readdirSync(path.join(app, 'dist/local')).some((name) => name.endsWith('-serve'));
+    // This compiles too little of a server.
+    await run(process.execPath, [...serve, '--check-config']);
+    expect(isKept()).to.equal(false);
+    const node = spawn(process.execPath, serve, { stdio: 'ignore' });
     const ended = once(node, 'exit');
     try {
-      const isKept = (): boolean => readdirSync(path.join(app, 'dist/local')).some((name) => name.endsWith('-serve'));
       await until(isKept, 'the compiled code');
       expect(node.exitCode).to.equal(null);
     } finally {
@@ -170,7 +191,7 @@ describe('a command', function () {
     // V8 rejects cached code made with other flags, and a node changes a flag after it starts.
     const reporter = path.join(folder, 'tell.cjs');
     writeFileSync(reporter, REPORT_REJECTED);
-    const again = [path.join(app, 'bin/kvs.cjs'), 'serve', ...members, '--check-config'];
+    const again = [...serve, '--check-config'];
     expect((await run(process.execPath, ['--require', reporter, ...again])).stderr).to.equal('rejected: false\n');
   });
 });
