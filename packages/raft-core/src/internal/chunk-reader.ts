@@ -5,9 +5,13 @@ const MAX_GROWTH = 32;
 export class ChunkReader {
   readonly #source: AsyncIterator<Uint8Array>;
   #buffered: Uint8Array = new Uint8Array(0);
+  /** Set if the reader reuses its memory. */
+  #memory: Uint8Array | undefined;
 
-  constructor(source: AsyncIterator<Uint8Array>) {
+  /** @param reusesMemory makes all results valid only until the next `take` or `fill`. */
+  constructor(source: AsyncIterator<Uint8Array>, reusesMemory = false) {
     this.#source = source;
+    if (reusesMemory) this.#memory = this.#buffered;
   }
 
   /** The bytes that were read from the stream, and not yet taken. */
@@ -15,7 +19,7 @@ export class ChunkReader {
     return this.#buffered;
   }
 
-  /** The next `length` bytes, or fewer if the stream ends first. They stay valid. */
+  /** The next `length` bytes, or fewer if the stream ends first. By default, they stay valid. */
   async take(length: number): Promise<Uint8Array> {
     if (this.#buffered.length < length) await this.fill(length);
     const taken = this.#buffered.subarray(0, length);
@@ -35,7 +39,7 @@ export class ChunkReader {
       if (end > buffer.length) {
         // Further chunks of this size then fit without another copy.
         const expected = size + Math.ceil((length - size) / chunk.length) * chunk.length;
-        const larger = new Uint8Array(Math.min(expected, MAX_GROWTH * end));
+        const larger = this.#allocate(Math.min(expected, MAX_GROWTH * end));
         larger.set(buffer.subarray(0, size));
         buffer = larger;
       }
@@ -44,5 +48,11 @@ export class ChunkReader {
     }
     this.#buffered = buffer.subarray(0, size);
     return size >= length;
+  }
+
+  #allocate(length: number): Uint8Array {
+    if (this.#memory === undefined) return new Uint8Array(length);
+    if (this.#memory.length < length) this.#memory = new Uint8Array(length);
+    return this.#memory;
   }
 }

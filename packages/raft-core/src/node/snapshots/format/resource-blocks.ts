@@ -80,15 +80,17 @@ function isBlockKind(kind: number): kind is BlockKind {
 /**
  * Yields the verified blocks of a resource. No bytes may follow the `End` block.
  * @param otherVersion A version that is accepted beside `SNAPSHOT_VERSION`.
+ * @param reusesMemory makes a block valid only until the next is requested.
  * @throws {CorruptionError} on damage.
  * @throws {UnknownEntryError} on a version or kind of block that this build does not know.
  */
 export async function* readBlocks(
   source: AsyncIterable<Uint8Array>,
   otherVersion?: number,
+  reusesMemory = false,
 ): AsyncGenerator<Block, void, undefined> {
   const iterator = source[Symbol.asyncIterator]();
-  const reader = new ChunkReader(iterator);
+  const reader = new ChunkReader(iterator, reusesMemory);
   try {
     checkMagic(await reader.take(MAGIC.length), otherVersion);
     for (;;) {

@@ -1,4 +1,5 @@
 import { parseConfiguration, plainConfiguration, type Configuration } from '../../../model/configuration.js';
+import { copyBytes } from '../../../model/copy-bytes.js';
 import { crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
 import { clusterId, groupId, type ClusterId, type GroupId } from '../../../model/ids.js';
@@ -178,7 +179,22 @@ export async function openResource(
   options: ResourceOptions = {},
 ): Promise<OpenResource> {
   warnOfUnknownOptions('openResource', options, { allowsCheckpoint: true });
-  const blocks = readBlocks(source, options.allowsCheckpoint === true ? CHECKPOINT_VERSION : undefined);
+  return await openBlocks(readBlocks(source, otherVersion(options)));
+}
+
+/**
+ * Like `openResource`, but a piece of the state is valid only until the next is requested, so it must never reach an
+ * app. New memory for each piece makes V8 collect the whole heap every few megabytes.
+ */
+export function scanResource(source: AsyncIterable<Uint8Array>, options: ResourceOptions = {}): Promise<OpenResource> {
+  return openBlocks(readBlocks(source, otherVersion(options), true));
+}
+
+function otherVersion({ allowsCheckpoint }: ResourceOptions): number | undefined {
+  return allowsCheckpoint === true ? CHECKPOINT_VERSION : undefined;
+}
+
+async function openBlocks(blocks: AsyncGenerator<Block, void, undefined>): Promise<OpenResource> {
   try {
     const header = decodeHeader((await expectBlock(blocks, BlockKind.Header)).payload);
     const sessions = await readSessions(blocks);
@@ -198,7 +214,7 @@ async function readSessions(blocks: AsyncGenerator<Block, void, undefined>): Pro
   for (;;) {
     const { payload } = await expectBlock(blocks, BlockKind.Sessions);
     if (payload.length === 0) return sessions;
-    sessions.push(payload);
+    sessions.push(copyBytes(payload));
   }
 }
 
