@@ -83,6 +83,27 @@ describe('a snapshot to bootstrap a group from', () => {
     await close();
   });
 
+  it('never overwrites bytes that it has given to the caller', async () => {
+    const [sessions, state] = [[Uint8Array.of(7, 8)], [1, 2, 3].map((n) => new Uint8Array(100_000).fill(n))];
+    const given: Uint8Array[] = [];
+    async function* keeping(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+      for await (const piece of pieces) given.push(piece);
+      yield* given;
+    }
+    async function* collected(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+      const all: Uint8Array[] = [];
+      for await (const piece of pieces) all.push(piece);
+      yield* all;
+    }
+    for (const change of [{}, { state: keeping }]) {
+      const changed = await openResource(collected(changeSnapshot(encodeResource(HEADER, sessions, state), change)));
+      const pieces: Uint8Array[] = [];
+      for await (const piece of changed.state) pieces.push(piece);
+      expect(changed.sessions).to.deep.equal(sessions);
+      expect(Buffer.concat(pieces).equals(Buffer.concat(state))).to.equal(true);
+    }
+  });
+
   for (const call of ['create', 'write', 'commit'] as const) {
     it(`is closed if ${call} of the store fails`, async () => {
       expect(await failing(call)).to.equal(true);

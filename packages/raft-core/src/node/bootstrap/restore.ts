@@ -13,6 +13,7 @@ import {
   encodeSummedResource,
   openResource,
   type ResourceOptions,
+  scanResource,
   versionOfResource,
 } from '../snapshots/format/resource.js';
 import { storePieces } from '../snapshots/stored.js';
@@ -57,7 +58,8 @@ export async function* changeSnapshot(
   source: AsyncIterable<Uint8Array>,
   { index: indexOf, term: termOf, state: stateOf }: RestoreChange,
 ): AsyncGenerator<Uint8Array, void, undefined> {
-  const { header, sessions, state, close } = await openResource(source);
+  // The caller's function may keep the pieces of the state.
+  const { header, sessions, state, close } = await (stateOf === undefined ? scanResource : openResource)(source);
   try {
     const index = indexOf === undefined ? header.index : indexOf(header.index);
     if (!Number.isSafeInteger(index) || index < header.index)
@@ -85,7 +87,7 @@ export async function restoreDigest(clock: Clock, sources: ReadonlyMap<GroupId, 
   const parts: string[] = [];
   for (const [group, source] of [...sources].sort(([a], [b]) => (a < b ? -1 : 1))) {
     const slicer = new TimeSlicer(clock);
-    const { header, sessions, state } = await openResource(source());
+    const { header, sessions, state } = await scanResource(source());
     // An empty session table leaves the checksum at 0, as in builds from before sessions existed.
     let checksum = sessions.reduce((crc, piece) => crc32c(piece, 0, piece.length, crc), 0);
     let size = 0;
@@ -108,7 +110,7 @@ export async function importSnapshot(
   source: RestoreSource,
   options: ResourceOptions = {},
 ): Promise<SnapshotRecord> {
-  const { header, sessions, state, close } = await openResource(source(), options);
+  const { header, sessions, state, close } = await scanResource(source(), options);
   try {
     const { index, term, time, checkpoint } = header;
     const { cluster, group } = owner;
