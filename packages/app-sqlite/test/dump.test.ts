@@ -5,6 +5,7 @@ import { defineApp } from 'lolraft';
 import { Connection } from '../src/sql/binding.js';
 import { Writer } from '../src/sql/writer.js';
 import type { Database } from '../src/index.js';
+import { dump, DumpReader } from '../src/store/dump.js';
 import { sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { failure } from './support/cluster.js';
@@ -17,7 +18,62 @@ function ignoreFailure(db: Database, sql: string): void {
   expect(() => db.exec(sql)).to.throw('constraint');
 }
 
+/** Values as SQL, with their cells. Released builds compare these bytes, so they must never change. */
+const CELLS = [
+  ["'plain'", '"plain"'],
+  ["''", '""'],
+  ["CAST(x'610062' AS TEXT)", '"a\\u0000b"'],
+  ["CAST(x'00' AS TEXT)", '"\\u0000"'],
+  ["CAST(x'efbbbf61' AS TEXT)", '"\ufeffa"'],
+  ["CAST(x'efbfbd' AS TEXT)", '"\ufffd"'],
+  ["CAST(x'c3a4f09f9880' AS TEXT)", '"\u00e4\u{1f600}"'],
+  ["CAST(x'61ff' AS TEXT)", '["text","Yf8="]'],
+  ["CAST(x'6100ff' AS TEXT)", '["text","YQD/"]'],
+  ["CAST(x'c080' AS TEXT)", '["text","wIA="]'],
+  ["CAST(x'eda080' AS TEXT)", '["text","7aCA"]'],
+  ["CAST(x'eda0bdedb880' AS TEXT)", '["text","7aC97biA"]'],
+  ["CAST(x'e282' AS TEXT)", '["text","4oI="]'],
+  ["x''", '["blob",""]'],
+  ["x'00ff'", '["blob","AP8="]'],
+  ['NULL', 'null'],
+  ['1.0', '["real","1"]'],
+  ['-0.0', '["real","-0"]'],
+  ['0.1', '["real","0.1"]'],
+  ['9e999', '["real","Infinity"]'],
+  ['9007199254740991', '9007199254740991'],
+  ['9007199254740993', '["integer","9007199254740993"]'],
+  ['-9223372036854775808', '["integer","-9223372036854775808"]'],
+] as const;
+
 describe('a snapshot of a database', () => {
+  for (const suffix of ['', ' WITHOUT ROWID'])
+    it(`has the same bytes for each kind of value, and after an install${suffix}`, () => {
+      const [one, other] = [new Connection(BINDING, ':memory:'), new Connection(BINDING, ':memory:', 'load')];
+      const linesOf = (connection: Connection): string[] => [...dump(connection, 'snapshot')].map(String);
+      one.exec(`CREATE TABLE t (id INTEGER PRIMARY KEY, v, r REAL DEFAULT 2)${suffix}`);
+      // An install inserts many rows at once, unless one of them has an invalid text.
+      const valid = CELLS.filter(([, cell]) => !cell.startsWith('["text"'));
+      const cells = [...valid, ...valid, ...CELLS, ...valid];
+      for (const [id, [sql]] of cells.entries()) one.exec(`INSERT INTO t (id, v) VALUES (${id}, ${sql})`);
+      const rows = cells.map(([, cell], id) => `[${suffix === '' ? `${id},` : ''}${id},${cell},["real","2"]]`);
+      const lines = linesOf(one);
+      expect(lines.slice(1)).to.deep.equal([`["database","t",${rows.join()}]\n`]);
+      const reader = new DumpReader(other);
+      for (const line of lines) reader.add((JSON.parse(line) as unknown[]).slice(1));
+      reader.finish();
+      expect(linesOf(other)).to.deep.equal(lines);
+      for (const connection of [one, other]) connection.close();
+    });
+
+  it('is not handed to another instance while its WAL has rows', async () => {
+    await using one = new TestReplica(sqlApp('CREATE TABLE t (a)'));
+    await one.sql('INSERT INTO t VALUES (1)');
+    const reader = new Connection(BINDING, path.join(one.folder, 'app.db'), 'read');
+    reader.exec('SELECT * FROM t');
+    expect(await one.replica.machine.engine?.closeAndMove(path.join(one.folder, 'moved.db'))).to.equal(false);
+    reader.close();
+  });
+
   for (const [what, schema, before, after] of [
     [
       'a trigger that is named like a shadow table',

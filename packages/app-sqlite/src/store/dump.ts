@@ -18,6 +18,8 @@ export const WITHOUT_JOURNAL = 'PRAGMA journal_mode = OFF; PRAGMA synchronous = 
 const SEQUENCES: TableInfo = { name: 'sqlite_sequence', isShadow: false, rowid: 'rowid', columns: ['name', 'seq'] };
 /** The layout of a full-text index depends on the borders of transactions. */
 const FULL_TEXT_INDEX = /_(data|idx)$/;
+const VALUES_PER_INSERT = 64;
+const REPLACEMENT_CHARACTER = '\ufffd';
 
 /** The connection must be in a transaction. */
 export function* dump(connection: Connection, purpose: 'snapshot' | 'comparison'): Generator<Uint8Array, void> {
@@ -70,22 +72,47 @@ function line(table: string | null, rows: readonly string[]): Uint8Array {
   return Buffer.from(`[${[JSON.stringify(DATABASE), JSON.stringify(table), ...rows].join()}]\n`);
 }
 
-function* dumpTable(connection: Connection, table: TableInfo): Generator<Uint8Array, void> {
-  const { name, columns } = table;
+/** Whether the binding gives each valid text unchanged. Some versions of node:sqlite end a text at its first NUL. */
+function keepsValidTexts(connection: Connection): boolean {
+  return connection.all('SELECT char(0xfeff, 0, 0x41)')[0]?.[0] === '\ufeff\0A';
+}
+
+/** The rows of a table as JSON. */
+function* rowTexts(connection: Connection, table: TableInfo): Generator<string, void> {
+  const { name, columns, rowid } = table;
   // Bindings change a text that is not UTF-8. So a text is read as bytes, and a blob as a hex string.
   const cells = columns.map(
     (c) => `CASE typeof(${c}) WHEN 'text' THEN CAST(${c} AS BLOB) WHEN 'blob' THEN hex(${c}) ELSE ${c} END`,
   );
-  const statement = connection.prepare(
-    `SELECT ${cells.join()} FROM ${quoteName(name)} ORDER BY ${orderOf(connection, table)}`,
-  );
+  const exact = `SELECT ${cells.join()} FROM ${quoteName(name)}`;
+  const order = `ORDER BY ${orderOf(connection, table)}`;
   // Only an imported file can have another encoding.
   const [[encoding] = []] = connection.all<[string]>('PRAGMA encoding');
-  const cellOf = encoding === 'UTF-8' ? dumpedCell : fromUtf16(encoding, name);
+  if (encoding !== 'UTF-8' || columns[0] !== rowid || !keepsValidTexts(connection)) {
+    const cellOf = encoding === 'UTF-8' ? dumpedCell : fromUtf16(encoding, name);
+    for (const row of connection.prepare(`${exact} ${order}`).iterate()) yield JSON.stringify(row.map(cellOf));
+    return;
+  }
+  // A buffer for each text would more than double the time. So only a row in which the binding may have replaced
+  // invalid bytes is read again, by its rowid.
+  for (const row of connection.prepare(`SELECT ${columns.join()} FROM ${quoteName(name)} ${order}`).iterate()) {
+    const text = JSON.stringify(row.map(toCell));
+    if (!text.includes(REPLACEMENT_CHARACTER)) yield text;
+    else
+      yield JSON.stringify(
+        connection
+          .all(`${exact} WHERE ${rowid} = ?`, row[0] as bigint)
+          .flat()
+          .map(dumpedCell),
+      );
+  }
+}
+
+function* dumpTable(connection: Connection, table: TableInfo): Generator<Uint8Array, void> {
+  const { name } = table;
   let rows: string[] = [];
   let length = 0;
-  for (const row of statement.iterate()) {
-    const text = JSON.stringify(row.map(cellOf));
+  for (const text of rowTexts(connection, table)) {
     rows.push(text);
     length += text.length;
     if (length < LINE_LENGTH) continue;
@@ -105,7 +132,7 @@ function orderOf(connection: Connection, table: TableInfo): string {
     .join();
 }
 
-/** For a value as `dumpTable` selects it. */
+/** For a value as `rowTexts` selects it exactly. */
 function dumpedCell(value: SqlValue): Cell {
   if (typeof value === 'string') return toCell(Buffer.from(value, 'hex'));
   if (value === null || typeof value !== 'object') return toCell(value);
@@ -123,6 +150,23 @@ function fromUtf16(encoding: string | undefined, table: string): (value: SqlValu
       throw new InvalidArgumentError(`a text in ${table} is not valid ${encoding}, so it has no UTF-8: correct it`);
     }
   };
+}
+
+/** A statement for each row would take half as long again. Only a few shapes are used, because each is compiled. */
+function insertRows(connection: Connection, { name, columns }: TableInfo, rows: readonly Cell[][]): void {
+  const isBytes = (cell: Cell): boolean => Array.isArray(cell) && cell[0] === 'text';
+  const tuple = (row: readonly Cell[]): string =>
+    `(${row.map((cell) => (isBytes(cell) ? 'CAST(? AS TEXT)' : '?')).join()})`;
+  const insert = `INSERT OR ABORT INTO ${quoteName(name)} (${columns.join()}) VALUES `;
+  const count = Math.ceil(VALUES_PER_INSERT / columns.length);
+  const one = insert + tuple(columns);
+  const many = one + `,${tuple(columns)}`.repeat(count - 1);
+  for (let next = 0; next < rows.length; next += count) {
+    const batch = rows.slice(next, next + count);
+    const cells = ([] as Cell[]).concat(...batch);
+    if (batch.length === count && !cells.some(isBytes)) connection.run(many, ...cells.map(fromCell));
+    else for (const row of batch) connection.run(row.some(isBytes) ? insert + tuple(row) : one, ...row.map(fromCell));
+  }
 }
 
 /** Fills an empty database from the lines of `dump`. Indexes grow with the rows, so that no step is long. */
@@ -155,12 +199,7 @@ export class DumpReader {
     // SQLite itself has put rows into shadow tables and `sqlite_sequence`.
     if (table !== this.#current) connection.run(`DELETE FROM ${quoteName(table.name)}`);
     this.#current = table;
-    const isBytes = (cell: Cell): boolean => Array.isArray(cell) && cell[0] === 'text';
-    const insert = (row: readonly Cell[]): string =>
-      `INSERT OR ABORT INTO ${quoteName(table.name)} (${table.columns.join()}) ` +
-      `VALUES (${row.map((cell) => (isBytes(cell) ? 'CAST(? AS TEXT)' : '?')).join()})`;
-    const usual = insert(table.columns);
-    for (const row of rows as Cell[][]) connection.run(row.some(isBytes) ? insert(row) : usual, ...row.map(fromCell));
+    insertRows(connection, table, rows as Cell[][]);
   }
 
   /** Adds the triggers, which must not fire for the copied rows, and commits. */

@@ -65,6 +65,13 @@ export class Folder {
     renameSync(this.#draft, this.database);
   }
 
+  /** @returns false if the database has further files, such as a WAL that a full disk has kept from being copied. */
+  async moveTo(file: string): Promise<boolean> {
+    if (SUFFIXES.some((suffix) => suffix !== '' && existsSync(this.database + suffix))) return false;
+    await rename(this.database, file);
+    return true;
+  }
+
   /** Moves the database into a new folder, and returns that. Undefined if there is no database. */
   async moveAside(): Promise<string | undefined> {
     const files = SUFFIXES.map((suffix) => this.database + suffix).filter((file) => existsSync(file));

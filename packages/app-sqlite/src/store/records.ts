@@ -3,7 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { type Meta, type TaskRecord, Tasks } from '@lolraft/app/internal';
 import { type AppliedCommand, type AppliedPosition, CorruptionError, UnknownEntryError } from '@lolraft/raft-core';
-import type { Connection } from '../sql/binding.js';
+import { complete, type Stepwise } from '@lolraft/raft-core/internal';
+import type { Connection, NativeStatement } from '../sql/binding.js';
 import { hasTable } from '../sql/schema.js';
 
 /** Builds that can only log calls refuse the second format, and those without `Meta.keyClock` the third. */
@@ -12,6 +13,9 @@ const FORMATS = { calls: 1, changes: 2, keyClock: 3 };
 const HEAD_BYTES = 12;
 /** The digest of a command's rows follows as a response with the negated index, which older builds ignore. */
 const DIGEST_BYTES = 4;
+/** Characters of tasks that are read in one step. */
+const STEP_LENGTH = 16 * 1024;
+const DAMAGED_TASKS = 'its timers and effects are damaged';
 const TABLES = [
   'CREATE TABLE _lol_state (id INTEGER PRIMARY KEY, json TEXT NOT NULL, checksum INTEGER NOT NULL)',
   'CREATE TABLE _lol_tasks (id TEXT PRIMARY KEY, json TEXT NOT NULL)',
@@ -33,8 +37,16 @@ export function newPosition(): AppliedPosition {
 }
 
 export function createRecords(connection: Connection, tasks: Tasks): void {
+  complete(createRecordsInSteps(connection, tasks));
+}
+
+/** The tasks must not change meanwhile. */
+export function* createRecordsInSteps(connection: Connection, tasks: Tasks): Stepwise<void> {
   connection.exec(TABLES.join(';'));
-  saveTasks(connection, tasks, tasks.byId.keys());
+  for (const id of tasks.byId.keys()) {
+    saveTasks(connection, tasks, [id]);
+    yield;
+  }
 }
 
 export function saveTasks(connection: RecordWriter, tasks: Tasks, ids: Iterable<string>): void {
@@ -54,6 +66,11 @@ export function saveState(connection: RecordWriter, { position, installed, meta,
 
 /** SQLite has no checksums, so these records have their own. @throws {CorruptionError | UnknownEntryError} */
 export function readRecords(connection: Connection): Records {
+  return complete(readRecordsInSteps(connection));
+}
+
+/** No statement is open between two steps. The records must not change meanwhile. @throws as `readRecords`. */
+export function* readRecordsInSteps(connection: Connection): Stepwise<Records> {
   const [[json, checksum] = []] = connection.all('SELECT json, checksum FROM _lol_state');
   if (typeof json !== 'string' || crc32(json) !== Number(checksum))
     throw new CorruptionError('its position is damaged');
@@ -64,10 +81,23 @@ export function readRecords(connection: Connection): Records {
   if (!Object.values(FORMATS).includes(format))
     throw new UnknownEntryError(`the database has format ${format}: run a newer build of lol`);
   const tasks = new Tasks();
-  for (const [text] of connection.all<[string]>('SELECT json FROM _lol_tasks'))
-    tasks.put(JSON.parse(text) as TaskRecord);
-  if (tasks.digest !== taskDigest) throw new CorruptionError('its timers and effects are damaged');
+  const statement = connection.prepare('SELECT rowid, json FROM _lol_tasks WHERE rowid > ? ORDER BY rowid');
+  for (let last = readTasks(statement, 0n, tasks); last !== undefined; last = readTasks(statement, last, tasks)) yield;
+  if (tasks.digest !== taskDigest) throw new CorruptionError(DAMAGED_TASKS);
   return { position, installed, meta, tasks };
+}
+
+/** Adds the tasks of one step. @returns the last rowid that it has read, unless the table has ended. */
+function readTasks(statement: NativeStatement, after: bigint, tasks: Tasks): bigint | undefined {
+  let length = 0;
+  for (const [rowid, text] of statement.iterate(after) as Iterable<[bigint, string]>) {
+    // With rowids out of order, the steps could repeat forever.
+    if (rowid <= after) throw new CorruptionError(DAMAGED_TASKS);
+    tasks.put(JSON.parse(text) as TaskRecord);
+    length += text.length;
+    if (length >= STEP_LENGTH) return rowid;
+  }
+  return undefined;
 }
 
 /** The comparison of replicas covers only the app's part of the schema. @throws {CorruptionError} */

@@ -423,6 +423,7 @@ export class SqliteEngine implements Engine {
   async load(snapshot: StoredSnapshot): Promise<DatabaseLoader> {
     const loader = await this.#store.load(snapshot).catch(throwStorageError);
     return {
+      hasRows: loader.hasRows,
       add: (items) => {
         try {
           loader.add(items);
@@ -437,6 +438,10 @@ export class SqliteEngine implements Engine {
 
   clear(): Promise<void> {
     return this.#store.clear().catch(throwStorageError);
+  }
+
+  closeAndMove(file: string): Promise<boolean> {
+    return this.#store.closeAndMove(file).catch(throwStorageError);
   }
 
   async close(): Promise<void> {

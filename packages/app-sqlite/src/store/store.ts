@@ -2,7 +2,14 @@ import path from 'node:path';
 import { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { type DatabaseLoader, type EngineOptions, errorMessage, type Tasks } from '@lolraft/app/internal';
-import { ClosedError, CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
+import {
+  ClosedError,
+  CorruptionError,
+  type SnapshotSource,
+  type StoredSnapshot,
+  systemClock,
+} from '@lolraft/raft-core';
+import { type Stepwise, TimeSlicer } from '@lolraft/raft-core/internal';
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
 import { asAppError, asStorageError, isBusy, isDamage, WITHOUT_PEER } from '../sql/errors.js';
@@ -13,7 +20,16 @@ import { deleteCopy, Folder } from './folder.js';
 import { ALLOW_SHRINKING } from './free-pages.js';
 import { OpenFile } from './open-file.js';
 import type { OpenTrial } from './open-trial.js';
-import { checkInternalTables, createRecords, newPosition, readRecords, type Records, saveState } from './records.js';
+import {
+  checkInternalTables,
+  createRecords,
+  createRecordsInSteps,
+  deleteResponses,
+  newPosition,
+  readRecordsInSteps,
+  type Records,
+  saveState,
+} from './records.js';
 
 /** The work of a thread that writes the database. */
 interface ThreadWork {
@@ -39,13 +55,15 @@ export class Store {
   readonly #module: string;
   readonly #folder: Folder | undefined;
   readonly #log: (line: string) => void;
+  readonly #takeDatabase: EngineOptions['takeDatabase'];
   #writer: Writer | undefined;
   #failure: Error | undefined;
 
-  constructor(module: string, { folder, log }: EngineOptions) {
+  constructor(module: string, { folder, log, takeDatabase }: EngineOptions) {
     this.#module = module;
     this.#folder = folder === undefined ? undefined : new Folder(folder);
     this.#log = log;
+    this.#takeDatabase = takeDatabase;
   }
 
   get files(): Folder['files'] | undefined {
@@ -83,15 +101,36 @@ export class Store {
   /** @throws {CorruptionError} */
   async open(): Promise<Records> {
     await this.close();
-    return this.recover(() => {
+    this.recover(() => {
       this.#folder?.check();
       this.#folder?.deleteDraft();
       this.#openFile(this.#folder as Folder);
-      const records = readRecords(this.writer.connection);
-      checkInternalTables(this.writer.connection);
-      this.position = records.position;
-      return records;
     });
+    const records = await this.#readRecords(() => this.writer.connection);
+    this.recover(() => checkInternalTables(this.writer.connection));
+    this.position = records.position;
+    return records;
+  }
+
+  /** @param connection throws once the database is closed or has failed. @throws as `recover`. */
+  #readRecords(connection: () => Connection): Promise<Records> {
+    const steps = readRecordsInSteps(connection());
+    return this.#inSlices(() =>
+      this.recover(() => {
+        connection();
+        return steps.next();
+      }),
+    );
+  }
+
+  /** Yields to the event loop between steps. A database in memory does not, because its test has a virtual clock. */
+  async #inSlices<T>(next: Stepwise<T>['next']): Promise<T> {
+    const slicer = new TimeSlicer(systemClock());
+    for (;;) {
+      const step = next();
+      if (step.done === true) return step.value;
+      if (this.#folder !== undefined && slicer.isDue()) await slicer.yield();
+    }
   }
 
   /** Runs a read of a start. @throws {CorruptionError} if the file is damaged, or is no database of lol. */
@@ -135,14 +174,14 @@ export class Store {
   }
 
   /** Whether the closed database has the entry at `index`. A missing or damaged one has not. */
-  #hasReached(folder: Folder, index: number): boolean {
+  async #hasReached(folder: Folder, index: number): Promise<boolean> {
     let connection: Connection | undefined;
     try {
-      const { installed, position } = this.recover(() => {
+      const opened = (connection = this.recover(() => {
         folder.check();
-        connection = new Connection(this.#module, folder.database);
-        return readRecords(connection);
-      });
+        return new Connection(this.#module, folder.database);
+      }));
+      const { installed, position } = await this.#readRecords(() => opened);
       return (installed ?? position).index >= index;
     } catch (error) {
       if (error instanceof CorruptionError || isBusy(error)) return false;
@@ -156,25 +195,32 @@ export class Store {
     const { index, term } = snapshot;
     const folder = this.#folder;
     // A crash before the next checkpoint repeats an install, and the disk may have no space for both results.
-    if (folder !== undefined && this.file === undefined && this.#hasReached(folder, index)) {
+    if (folder !== undefined && this.file === undefined && (await this.#hasReached(folder, index))) {
       // Reading verifies the snapshot. If that is damaged, the database may be the only copy.
       await finished(Readable.from(snapshot.read()).resume());
       await folder.deleteDatabase();
     }
     const draft = this.#newDraft();
+    const hasRows = folder !== undefined && (await this.#takeDatabase?.(snapshot, draft)) === true;
     const connection = new Connection(this.#module, draft, 'load');
     // A crash repeats the load, so a draft needs no journal.
     if (folder !== undefined) connection.exec(WITHOUT_JOURNAL);
     connection.exec(ALLOW_SHRINKING);
-    const reader = new DumpReader(connection);
+    const reader = hasRows ? undefined : new DumpReader(connection);
     let isFinished = false;
     return {
-      add: (items) => reader.add(items),
+      hasRows,
+      add: (items) => reader?.add(items),
       finish: async (meta, tasks) => {
         const position = newPosition();
-        createRecords(connection, tasks);
+        // A database that has the rows also has the tasks. Its responses belong to another log.
+        if (hasRows) deleteResponses(connection, Number.MAX_SAFE_INTEGER);
+        else {
+          const steps = createRecordsInSteps(connection, tasks);
+          await this.#inSlices(() => steps.next());
+        }
         saveState(connection, { position, installed: { index, term }, meta, tasks });
-        reader.finish();
+        reader?.finish();
         isFinished = true;
         if (folder === undefined) {
           await this.close();
@@ -218,6 +264,13 @@ export class Store {
         `the log of this node does not refer to its database, so that was moved to ${kept}. ` +
           'Delete it once the cluster has all data',
       );
+  }
+
+  /** See `Engine.closeAndMove`. */
+  async closeAndMove(file: string): Promise<boolean> {
+    const isUsable = this.file !== undefined && this.#failure === undefined;
+    await this.close();
+    return isUsable && (await this.#folder?.moveTo(file)) === true;
   }
 
   /** Waits for the present `migration`. @throws {ClosedError} if `close` has ended it. */

@@ -2,6 +2,7 @@ import { checkOptionNames, type CodedApp, InvalidArgumentError, type OptionsInpu
 import { readLog } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
+import type { EngineOptions } from '../machine/engine.js';
 import { hasDatabase } from '../state/database.js';
 import type { AppStatus } from '../status.js';
 import type { LocalReport } from '../group/call-counts.js';
@@ -58,15 +59,15 @@ export function hostApp<A extends DeclaredApp>(
 /** The result of `hostApp`, with its state machine. */
 export function hostedApp<A extends DeclaredApp>(
   app: A,
-  options: OptionsInput<HostAppOptions> & SqliteOptions & ErrorHookOptions,
+  options: OptionsInput<HostAppOptions> & SqliteOptions & ErrorHookOptions & Pick<EngineOptions, 'takeDatabase'>,
 ): { readonly hosted: HostedApp<A>; readonly machine: Replica['machine'] } {
   const log = readLog(options.log, (line) => console.error(`${app.name}: ${line}`));
-  const { sqlite, folder } = options;
+  const { sqlite, folder, takeDatabase } = options;
   if (hasDatabase(versionOf(app).app) && (typeof folder !== 'string' || folder === ''))
     throw new InvalidArgumentError(`the state of ${app.name} is SQLite, so hostApp needs the option folder`);
   const workers = new Workers(app);
   const [onError, incidents] = [errorHook(options.onError, log), new Incidents(folder, log)];
-  const replica = new Replica(app, { onError, incidents, log, workers, sqlite, folder });
+  const replica = new Replica(app, { onError, incidents, log, workers, sqlite, folder, takeDatabase });
   const hosted: HostedApp<A> = {
     ...replica.app,
     localStatus: () => replica.requests.status(),

@@ -130,6 +130,7 @@ export class Machine implements ReplicatedState, EngineMachine {
         async ({ manifest, unused }) =>
           (loader = await this.engineOf(manifest && rulesFor(this.latest, manifest, unused).app)?.load(snapshot)),
         (items) => loader?.add(items),
+        () => loader?.hasRows === true,
       );
       await loader?.finish(contents.meta, contents.tasks);
       return contents;

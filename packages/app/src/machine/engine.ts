@@ -102,6 +102,8 @@ export interface EngineMachine {
 
 /** Builds a database from a snapshot, beside the present one. */
 export interface DatabaseLoader {
+  /** Whether `EngineOptions.takeDatabase` has given all rows, and has verified the snapshot. No `add` may follow. */
+  readonly hasRows: boolean;
   /** @param items a line of `Engine.view`, without its first item. */
   add(items: readonly unknown[]): void;
   /** Replaces the present database. */
@@ -156,6 +158,8 @@ export interface Engine {
   load(snapshot: StoredSnapshot): Promise<DatabaseLoader>;
   /** Continues without a database. An existing file is kept under another name. */
   clear(): Promise<void>;
+  /** Closes the database, and moves it to `file`. @returns false if there is no database that one file holds. */
+  closeAndMove(file: string): Promise<boolean>;
   close(): Promise<void>;
 }
 
@@ -165,6 +169,11 @@ export interface EngineOptions {
   /** Without a folder, the database is in memory, and each view copies it. That is only for tests. */
   readonly folder?: string | undefined;
   readonly log: (line: string) => void;
+  /**
+   * Moves a result of `closeAndMove` to `file`, if that has exactly the state of `snapshot`. It must read the whole
+   * snapshot before it returns true.
+   */
+  readonly takeDatabase?: ((snapshot: StoredSnapshot, file: string) => Promise<boolean>) | undefined;
 }
 
 /** Describes a state that is a database. */

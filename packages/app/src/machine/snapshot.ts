@@ -172,29 +172,36 @@ function storedFields(task: Task): Task {
   return Object.assign(comparedFields(task), { since, lastError, reached, build, trace });
 }
 
+/** A line is valid until the next is requested. A buffer for each line would cause many full garbage collections. */
 async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let parts: Uint8Array[] = [];
+  let buffer = Buffer.alloc(0);
+  let length = 0;
   for await (const piece of pieces) {
-    let from = 0;
-    for (let end = piece.indexOf(LINE_FEED); end >= 0; end = piece.indexOf(LINE_FEED, from)) {
-      yield Buffer.concat([...parts, piece.subarray(from, end + 1)]);
-      parts = [];
-      from = end + 1;
+    const bytes = Buffer.from(piece.buffer, piece.byteOffset, piece.length);
+    for (let from = 0; from < bytes.length; ) {
+      const end = bytes.indexOf(LINE_FEED, from);
+      const to = end < 0 ? bytes.length : end + 1;
+      if (length + to - from > buffer.length) buffer = Buffer.concat([buffer], 2 * length + to - from);
+      length += bytes.copy(buffer, length, from, to);
+      from = to;
+      if (end < 0) break;
+      yield buffer.subarray(0, length);
+      length = 0;
     }
-    // The source may reuse the memory of a piece.
-    parts.push(Buffer.from(piece.subarray(from)));
   }
 }
 
 /**
  * @param check is called with the first line, before the rows are read.
  * @param addToDatabase gets the lines of a database.
+ * @param skipsDatabase whether to end before those lines, which are the last. The caller has verified the snapshot.
  * @throws {CorruptionError | UnknownEntryError}
  */
 export async function readSnapshot(
   pieces: AsyncIterable<Uint8Array>,
   check: (meta: Meta) => unknown,
   addToDatabase?: (items: readonly unknown[]) => void,
+  skipsDatabase?: () => boolean,
 ): Promise<Contents & { readonly classSnapshot: readonly Uint8Array[] }> {
   let header: Header | undefined;
   let trees: RowTree[] = [];
@@ -209,6 +216,10 @@ export async function readSnapshot(
       continue;
     }
     const [section, ...texts] = JSON.parse(textOf(bytes)) as [number | string, ...string[]];
+    if (section === DATABASE && skipsDatabase?.() === true) {
+      isComplete = true;
+      break;
+    }
     if (section === END) isComplete = true;
     else if (section === TASKS) for (const text of texts) tasks.put(JSON.parse(text) as TaskRecord);
     else if (section === DATABASE && addToDatabase !== undefined) addToDatabase(texts);

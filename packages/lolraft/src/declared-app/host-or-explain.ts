@@ -2,8 +2,14 @@ import { existsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { type DeclaredApp, hostApp, type HostedApp } from '@lolraft/app';
-import { type DatabaseDeclaration, errorMessage, hasDatabase } from '@lolraft/app/internal';
+import { type DeclaredApp, type HostedApp } from '@lolraft/app';
+import {
+  type DatabaseDeclaration,
+  type EngineOptions,
+  errorMessage,
+  hasDatabase,
+  hostedApp,
+} from '@lolraft/app/internal';
 import { isSqliteFile } from '@lolraft/node/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { CheckedOptions } from '../node/options.js';
@@ -15,9 +21,10 @@ import type { CheckedOptions } from '../node/options.js';
 export async function hostOrExplain<A extends DeclaredApp>(
   { app, log, sqlite, onError, restore: file }: CheckedOptions & { readonly app: A },
   folder: string,
+  takeDatabase: EngineOptions['takeDatabase'],
 ): Promise<HostedApp<A>> {
   try {
-    return hostApp(app, { log, sqlite, folder, onError });
+    return hostedApp(app, { log, sqlite, folder, onError, takeDatabase }).hosted;
   } catch (error) {
     if (!(error instanceof InvalidArgumentError) || !hasDatabase(app)) throw error;
     if (typeof file !== 'string' || !existsSync(file) || !(await isSqliteFile(file))) throw error;

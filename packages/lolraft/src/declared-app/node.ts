@@ -1,7 +1,14 @@
 import { rm } from 'node:fs/promises';
 import { setTimeout } from 'node:timers/promises';
-import { type Background, type DeclaredApp, DeclaredClient, hostApp, type HostedApp } from '@lolraft/app';
-import { type DatabaseDeclaration, dateOfEntry, hasDatabase, type RestorePlan, versionOf } from '@lolraft/app/internal';
+import { type Background, type DeclaredApp, DeclaredClient, type HostedApp } from '@lolraft/app';
+import {
+  type DatabaseDeclaration,
+  dateOfEntry,
+  hasDatabase,
+  hostedApp,
+  type RestorePlan,
+  versionOf,
+} from '@lolraft/app/internal';
 import type { ReplayApp } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type RaftGroup, type RaftHost, type RaftNode } from '@lolraft/raft-core';
 import type { NodeHealth } from '../node/start-host.js';
@@ -13,6 +20,7 @@ import { hostOrExplain } from './host-or-explain.js';
 import { appOverview } from './local-app.js';
 import { appMetrics } from './metrics.js';
 import { appNotes, buildCheck } from './notes.js';
+import { RestoredDatabase } from './restored-database.js';
 
 export interface DeclaredStartOptions<A extends DeclaredApp> extends Omit<NodeOptions, 'cluster'> {
   /** The result of `defineApp`. */
@@ -85,18 +93,29 @@ export async function startDeclaredApp<A extends DeclaredApp>(
 ): Promise<DeclaredNode<A>> {
   const folders = new AppFolders(options);
   const folder = folders.state;
-  const app = development?.app ?? (await hostOrExplain(options, folder));
+  const reusesDatabase = hasDatabase(options.app) && folders.clearsScratch && development === undefined;
+  const restored = reusesDatabase ? new RestoredDatabase(folders) : undefined;
+  const app = development?.app ?? (await hostOrExplain(options, folder, restored?.take));
   if (options.drill === true) app.pauseWork();
   const openApp = (scratch: string): ReplayApp & { readonly app: HostedApp<A> } => {
-    const other = hostApp(options.app, { log: options.log, sqlite: options.sqlite, folder: scratch });
-    return { app: other, close: () => other.close() };
+    const { log, sqlite } = options;
+    const { hosted, machine } = hostedApp(options.app, { log, sqlite, folder: scratch, takeDatabase: restored?.take });
+    return {
+      app: hosted,
+      keep: async (state) => machine.engine && restored?.keep(machine.engine, state),
+      close: () => hosted.close(),
+    };
+  };
+  const serving = async (): Promise<HostedApp<A>> => {
+    await restored?.moveToState();
+    return app;
   };
   let plan: RestorePlan | undefined;
   let importFolder: string | undefined;
   const removeImport = async (): Promise<void> => {
     if (importFolder !== undefined) await rm(importFolder, { recursive: true, force: true });
   };
-  const node: RunningNode<Uint8Array, Uint8Array> = await startNode(() => app, options, {
+  const node: RunningNode<Uint8Array, Uint8Array> = await startNode(serving, options, {
     openApp,
     dateOf: dateOfEntry,
     appName: options.app.name,
@@ -120,6 +139,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     },
     close: async () => {
       await app.close();
+      await restored?.discard();
       await development?.close();
       await folders.removeTemporary();
     },
@@ -134,6 +154,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     const group = node.host.group(DEFAULT_GROUP);
     await loaded(node.host, group);
     if (group.failure !== undefined) throw group.failure;
+    await restored?.discard();
   } catch (error) {
     await node.close();
     throw error;

@@ -26,6 +26,11 @@ export class AppFolders {
     this.groups = this.#dataDirectory === undefined ? `${this.state}-groups` : path.dirname(this.state);
   }
 
+  /** Whether `scratch` is in a folder that each start, and each refusal of a backup, deletes. */
+  get clearsScratch(): boolean {
+    return this.#dataDirectory !== undefined;
+  }
+
   /** For one step of a restore. The caller deletes it. */
   scratch(name: string): string {
     const directory = this.#dataDirectory;
@@ -47,6 +52,7 @@ export class AppFolders {
       trial = await openApp(folder);
       await trial.app.install(backup);
       inspect?.(trial.app);
+      await trial.keep?.(backup);
     } finally {
       await trial?.close();
       await rm(folder, { recursive: true, force: true });

@@ -4,6 +4,7 @@ import { createReadStream } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { CorruptionError, EntryBatch } from '@lolraft/raft-core';
 import { ChunkReader } from '@lolraft/raft-core/internal';
+import { readBackupFile } from '../backup/read-backup-file.js';
 
 const HEADER = /^lol bundle 1 (\d{1,16}) (\d{1,16})\n/;
 const MAX_HEADER_BYTES = 64;
@@ -15,6 +16,7 @@ interface BundleHeader {
 }
 
 export interface Bundle extends BundleHeader {
+  /** See `readBackupFile`. */
   backup(): AsyncIterable<Uint8Array>;
   /** @param after the index of the backup. @throws {CorruptionError} from the iteration. */
   entries(after: number): AsyncIterable<EntryBatch>;
@@ -45,7 +47,7 @@ export async function openBundle(file: string): Promise<Bundle | undefined> {
   return {
     backupBytes,
     lastIndex,
-    backup: () => createReadStream(file, { start: line.length, end: logStart - 1 }),
+    backup: () => readBackupFile(file, line.length, logStart),
     async *entries(after) {
       const stream = createReadStream(file, { start: logStart });
       const reader = new ChunkReader(stream[Symbol.asyncIterator]() as AsyncIterator<Uint8Array>);

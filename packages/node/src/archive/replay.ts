@@ -9,6 +9,7 @@ import {
   openResource,
   type RaftApp,
   type SessionTable,
+  type StoredSnapshot,
   systemClock,
 } from '@lolraft/raft-core';
 import {
@@ -26,6 +27,11 @@ import type { Bundle } from './bundle.js';
 /** An instance of the app that belongs to no group, so it runs no background work. */
 export interface ReplayApp {
   readonly app: RaftApp;
+  /**
+   * Keeps the app's files for the next install of `state`, which must be its present state. Only `close` follows.
+   * A piece of `state` is valid until the next is requested.
+   */
+  keep?(state: Pick<StoredSnapshot, 'read'>): Promise<void>;
   close(): MaybePromise<void>;
 }
 

@@ -9,7 +9,7 @@ import {
   openResource,
   type ResourceHeader,
 } from '@lolraft/raft-core';
-import { durationText, sizeText } from '@lolraft/raft-core/internal';
+import { durationText, scanResource, sizeText } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
 import { searchNewestStates, type StateSearch, type StateTest } from '../archive/newest-states.js';
@@ -18,6 +18,7 @@ import { type ReplayApp, replayBundle } from '../archive/replay.js';
 import { findRestorePoint, type RestorePoint, type SearchOptions } from '../archive/restore-point.js';
 import { type Log, notice } from '../log/log.js';
 import { counted } from './counted.js';
+import { readBackupFile } from './read-backup-file.js';
 import { step } from './restore-source.js';
 import { createReadStream } from 'node:fs';
 import type { Origin } from '../archive/origin.js';
@@ -118,6 +119,7 @@ export class RestoreFiles {
         const instance = await openApp(scratch);
         try {
           await replayBundle(bundle, instance.app, replayed, { ...options, onProgress: progress });
+          await instance.keep?.({ read: () => scanState(replayed) });
         } finally {
           await instance.close();
           for (const each of [scratch, file]) await rm(each, { recursive: true, force: true });
@@ -186,6 +188,10 @@ export class RestoreFiles {
     this.#file = this.#request = this.#source = undefined;
     return rm(this.folder, { recursive: true, force: true });
   }
+}
+
+async function* scanState(file: string): AsyncGenerator<Uint8Array, void> {
+  yield* (await scanResource(readBackupFile(file))).state;
 }
 
 /** Undefined for a file that was imported, such as one of etcd. The start reports a file that cannot be read. */

@@ -30,13 +30,13 @@ export async function* withRequest(
   yield* backup;
 }
 
-/** Yields the backup alone. @throws {InvalidArgumentError} */
+/** Yields the backup alone. A chunk is valid until the next is requested. @throws {InvalidArgumentError} */
 export async function* withoutRequest(
   bytes: AsyncIterable<Uint8Array>,
   onRequest: (request: RestoreRequest) => void,
 ): AsyncGenerator<Uint8Array, void> {
   const chunks = bytes[Symbol.asyncIterator]();
-  const reader = new ChunkReader(chunks);
+  const reader = new ChunkReader(chunks, true);
   try {
     const head = Buffer.from(await reader.take(LINE_BYTES));
     const line = head.toString('latin1');

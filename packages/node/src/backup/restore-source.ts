@@ -13,7 +13,8 @@ import {
   StorageFullError,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { errorMessage, RESTORE_LABEL } from '@lolraft/raft-core/internal';
+import { errorMessage, RESTORE_LABEL, scanResource } from '@lolraft/raft-core/internal';
+import { readBackupFile } from './read-backup-file.js';
 
 /**
  * The gap between the term of a backup and that of the restored cluster. Terms serve as fencing tokens, so no term of
@@ -49,7 +50,7 @@ export async function openBackup(
     );
   await verifyBackup(file, checkState);
   return () =>
-    changeSnapshot(createReadStream(file), {
+    changeSnapshot(readBackupFile(file), {
       index: (original) => original + RESTORE_GAP,
       term: (original) => original + TERM_GAP,
     });
@@ -62,18 +63,18 @@ export async function openBackup(
  */
 export async function verifyBackup(file: string, checkState: StateCheck): Promise<void> {
   async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
-    yield* (await openResource(createReadStream(file))).state;
+    yield* (await openResource(readBackupFile(file))).state;
   }
   await step(`${file} cannot be read`, () => access(file, constants.R_OK));
   const { index, term, time } = await step(`${file} is not a complete backup`, () =>
-    verifyBackupBytes(createReadStream(file)),
+    verifyBackupBytes(readBackupFile(file)),
   );
   await step(`${file} is not a backup of this app`, () => checkState({ index, term, time, read }));
 }
 
 /** Reads a backup completely, which checks its checksums. @throws {CorruptionError} */
 export async function verifyBackupBytes(source: AsyncIterable<Uint8Array>): Promise<ResourceHeader> {
-  const { header, state } = await openResource(source);
+  const { header, state } = await scanResource(source);
   for await (const _ of state);
   return header;
 }

@@ -1,6 +1,7 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const one = mutantsOf('packages/app-sqlite/src');
+const restored = mutantsOf('packages/lolraft/src/declared-app');
 
 /** Faults of SQLite as the state of a declared app. */
 export const SQLITE: readonly Mutant[] = [
@@ -275,7 +276,7 @@ export const SQLITE: readonly Mutant[] = [
     'sqlite-a-start-accepts-a-damaged-schema',
     'rule 25',
     'store/store',
-    'checkInternalTables(this.writer.connection);',
+    'this.recover(() => checkInternalTables(this.writer.connection));',
     '',
   ),
   one('sqlite-a-checkpoint-is-ahead-of-a-trial', 'rule 25', 'store/store', 'await committed;', 'void committed;'),
@@ -335,5 +336,40 @@ export const SQLITE: readonly Mutant[] = [
     'machine/runner',
     'promises.length > 0',
     'promises.length < 0',
+  ),
+  one(
+    'sqlite-a-snapshot-replaces-invalid-text',
+    'replicas apply alike',
+    'store/dump',
+    '!text.includes(REPLACEMENT_CHARACTER)',
+    '!text.startsWith(REPLACEMENT_CHARACTER)',
+  ),
+  one(
+    'sqlite-a-restore-keeps-a-file-without-its-wal',
+    'a restore gives the rows of its backup',
+    'store/folder',
+    "suffix !== '' && existsSync",
+    'suffix === DAMAGED && existsSync',
+  ),
+  restored(
+    'sqlite-another-snapshot-gets-the-restored-file',
+    'a restore gives the rows of its backup',
+    'restored-database',
+    '(await this.#checksumOf(snapshot)) !== kept.checksum',
+    "(await this.#checksumOf(snapshot)) === ''",
+  ),
+  restored(
+    'sqlite-a-start-keeps-a-restored-file',
+    'a restore leaves no files',
+    'restored-database',
+    'await rm(file, { force: true });',
+    '',
+  ),
+  mutantsOf('packages/raft-core/src')(
+    'a-restore-overwrites-the-bytes-of-its-caller',
+    'a restore gives the rows of its backup',
+    'node/bootstrap/restore',
+    'stateOf === undefined ? scanResource : openResource',
+    'stateOf === null ? openResource : scanResource',
   ),
 ];

@@ -1,0 +1,70 @@
+import { readdirSync, writeFileSync } from 'node:fs';
+import { mock } from 'node:test';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { defineApp } from 'lolraft';
+import { DumpReader } from '../src/store/dump.js';
+import { numbers, ROWS, sqlApp } from './support/app.js';
+import { Cluster, failure, raftctl } from './support/cluster.js';
+
+/** More than one chunk of a backup's file. */
+const FILL = `${numbers(3_000)} INSERT INTO t (v) SELECT format('%0300d', i) FROM n`;
+const ALL = 'SELECT id, v FROM t ORDER BY v';
+
+/** The databases in a node's directory. */
+function databases(folder: string): string[] {
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
+  return names.filter((name) => name.endsWith('.db')).map((name) => name.replaceAll('\\', '/'));
+}
+
+describe('a restore on SQLite', function () {
+  this.timeout(120_000);
+  let old: Cluster;
+  let rows: unknown;
+  let [archive, backup] = ['', ''];
+
+  before(async () => {
+    old = await Cluster.of(1);
+    [archive, backup] = [old.path('archive'), old.path('backup')];
+    await (await old.start('n1')).commands.sql(FILL);
+    const node = await old.start('n1', { backup: { to: archive, logInterval: 20 } });
+    await until(() => raftctl('archive', 'verify', archive).then(Boolean, () => false), 'the first backup');
+    await node.commands.later({ now: 'DELETE FROM t WHERE id % 7 = 0', then: 'SELECT 1' });
+    rows = await node.queries.read(ALL);
+    await raftctl('snapshot', 'save', backup, '--endpoints', node.raft.address);
+    await old.stop('n1');
+  });
+  after(() => old[Symbol.asyncDispose]());
+  afterEach(() => mock.restoreAll());
+
+  for (const source of ['archive', 'backup', 'raftctl init'] as const)
+    it(`builds its database once, which a restart accepts: ${source}`, async () => {
+      await using cluster = await Cluster.of(1);
+      const builds = mock.method(DumpReader.prototype, 'finish').mock;
+      const options = { archive: { restore: { from: archive } }, backup: { restore: backup } };
+      const starting = cluster.start('n1', source === 'raftctl init' ? { bootstrap: 'manual' } : options[source]);
+      if (source === 'raftctl init') await raftctl('init', '--from', archive, '--endpoints', cluster.members['n1']!);
+      const node = await starting;
+      expect(await node.queries.read(ALL)).to.deep.equal(rows);
+      expect(builds.callCount()).to.equal(1);
+      expect(databases(cluster.path('n1'))).to.deep.equal(['state/main/app.db']);
+      await node.commands.sql("INSERT INTO t (v) VALUES ('new')");
+
+      await cluster.stop('n1');
+      writeFileSync(cluster.path('n1', 'state/main/restored.db'), 'left by a crash');
+      const again = await cluster.start('n1');
+      expect(await again.queries.read(ALL)).to.deep.equal([...(rows as unknown[]), [3_001, 'new']]);
+      expect((await again.status()).effects).to.equal(1);
+      expect(builds.callCount()).to.equal(1);
+      expect(databases(cluster.path('n1'))).to.deep.equal(['state/main/app.db']);
+    });
+
+  it('leaves no database if it is refused after its trial', async () => {
+    await using cluster = await Cluster.of(1);
+    const app = sqlApp(ROWS);
+    const next = defineApp({ ...app, version: 2, previous: app, migrate: (db) => db.exec('DELETE FROM t') });
+    const restore = { from: archive, migrate: false };
+    expect(await failure(cluster.start('n1', { restore }, next))).to.include('--migrate');
+    expect(databases(cluster.path('n1'))).to.deep.equal([]);
+  });
+});
