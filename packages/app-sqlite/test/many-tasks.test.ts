@@ -22,7 +22,7 @@ const app = defineApp({
 });
 
 /** How many turns of the event loop have changed `count` while `work` ran. */
-async function turnsOf(work: Promise<unknown> | void, count: () => number): Promise<number> {
+async function turnsOf(work: unknown, count: () => number): Promise<number> {
   const seen = new Set<number>();
   let timer = setImmediate(function look() {
     seen.add(count());
