@@ -45,8 +45,8 @@ export interface AppKind
     Pick<RunOptions, 'appName'> {
   /** A group that all initial members run. */
   readonly group: string;
-  /** Verifies a backup. @throws {RaftError} */
-  openBackup(file: string): Promise<RestoreSource>;
+  /** Verifies a backup. `warn` reaches the client that has sent it. @throws {RaftError} */
+  openBackup(file: string, warn?: (text: string) => void): Promise<RestoreSource>;
   /** Returns a plain object. */
   compose(
     membership: Membership,
@@ -129,7 +129,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
         openApp: kind.openApp,
         dateOf: kind.dateOf,
         restorePlan: kind.restorePlan,
-        openSent: (sent) => kind.openBackup(sent),
+        openSent: (sent, warn) => kind.openBackup(sent, warn),
         async open(stored, fetch) {
           const store = classifyStore(stored);
           isNew = store.kind === 'empty' && !store.hasJoinedShards;
