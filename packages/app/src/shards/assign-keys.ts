@@ -4,6 +4,7 @@ import { versionOf } from '../define-app.js';
 import { errorMessage } from '../errors.js';
 import { Machine } from '../host/machine.js';
 import { isShardKey, type KeyFunctions, shardKeyOfCall } from '../key-functions.js';
+import { keyTime } from '../machine/key-clock.js';
 import { Runner } from '../machine/runner.js';
 import { isTask, type Task } from '../machine/tasks.js';
 import { decode } from '../state/codec.js';
@@ -18,12 +19,14 @@ const MAX_NAMED = 10;
 /**
  * Turns the snapshot of an app that has run without shards into that of a shard with all keys. Each timer gets the key
  * of its command.
+ * @param warn receives what the conversion drops.
  * @throws {InvalidArgumentError} that names the data that cannot be sharded. @throws {AppError} `WRONG_CODE`
  */
 export async function assignShardKeys(
   app: DeclaredApp,
   keys: KeyFunctions,
   snapshot: StoredSnapshot,
+  warn: (text: string) => void,
 ): Promise<SnapshotSource> {
   // No function of the app runs here, so there is nothing to log.
   const machine = new Machine(versionOf(app), new Runner(() => undefined));
@@ -34,20 +37,28 @@ export async function assignShardKeys(
         'first restore it without shards, with code that logs calls, and take a backup of that cluster',
     );
   const obstacles: string[] = [];
+  let droppedResults = 0;
   for (const [, task] of entriesOf(machine.tasks.byId, '')) {
     // A stored result has no input from which to take a shard key.
     if (task.kind === 'result') machine.tasks.delete('', task.id);
+    if (task.kind === 'result' && task.expires > keyTime(machine.meta)) droppedResults++;
     const obstacle = task.kind === 'cron' || !isTask(task) ? undefined : assignKey(machine, keys, task);
     if (obstacle !== undefined) obstacles.push(obstacle);
   }
   if (machine.rules !== undefined)
     for (const obstacle of stateObstacles(machine)) if (obstacles.push(obstacle) > MAX_NAMED) break;
-  if (obstacles.length === 0) return machine.snapshot();
-  throw new InvalidArgumentError(
-    `the data of ${app.name} cannot be sharded. Correct this in the old cluster, and take a new backup:\n- ` +
-      obstacles.slice(0, MAX_NAMED).join('\n- ') +
-      (obstacles.length > MAX_NAMED ? '\n- and more' : ''),
-  );
+  if (obstacles.length > 0)
+    throw new InvalidArgumentError(
+      `the data of ${app.name} cannot be sharded. Correct this in the old cluster, and take a new backup:\n- ` +
+        obstacles.slice(0, MAX_NAMED).join('\n- ') +
+        (obstacles.length > MAX_NAMED ? '\n- and more' : ''),
+    );
+  if (droppedResults > 0)
+    warn(
+      `the move to shards drops the stored results of idempotency keys (${droppedResults}), because they have no ` +
+        'shard key. A retry of a call from before the backup runs again: let clients finish their retries first',
+    );
+  return machine.snapshot();
 }
 
 /** Returns the reason if the task can get no key. */

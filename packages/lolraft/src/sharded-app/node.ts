@@ -28,7 +28,7 @@ interface NodeParts extends LocalApp {
   readonly handle: unknown;
   readonly cron: unknown;
   readonly failedMigrations: () => string;
-  readonly convertBackup: (backup: RestoreSource) => RestoreSource;
+  readonly convertBackup: (backup: RestoreSource, warn: (text: string) => void) => RestoreSource;
   readonly compose: (
     options: Membership & {
       readonly restore: RestoreSource | undefined;
@@ -145,9 +145,9 @@ function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>
     appName: app.name,
     restorePlan: () => versionPlan(backupVersion, app.version),
     openApp: undefined,
-    async openBackup(file) {
+    async openBackup(file, warn = options.log) {
       saved = await openBackup(file, () => undefined);
-      const converted = parts.convertBackup(saved);
+      const converted = parts.convertBackup(saved, warn);
       // Nothing is stored yet, so a backup that the app refuses leaves the folder usable.
       backupVersion = await versionOfSnapshot((await openResource(converted())).state);
       // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.

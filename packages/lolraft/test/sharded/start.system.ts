@@ -280,12 +280,13 @@ describe('start of a sharded app', function () {
 
   it('restores the backup of an app without shards, and then one of its shards', async () => {
     const plain = await runPlain();
-    await plain.commands.deposit('zoe');
+    await plain.commands.deposit('zoe', { idempotencyKey: 'first' });
     const timer = await plain.commands.depositLater('zoe');
     const unsharded = await saveAndClose(plain);
     await rejects(run('n1'), /has the data of an app without shards/);
     const grown = await restoreAlone(unsharded);
-    await grown.commands.deposit('zoe');
+    expect(nodes.output).to.include('drops the stored results of idempotency keys (1)');
+    await grown.commands.deposit('zoe', { idempotencyKey: 'first' });
     await grown.admin.split('m');
     const options = { ...(await saveAndClose(grown)), folder: nodes.path('again') };
     expect(await (await restoreAlone(options)).commands.cancel({ owner: 'zoe', timer })).to.equal(true);

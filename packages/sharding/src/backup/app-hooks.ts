@@ -21,8 +21,8 @@ export interface JoinableApp extends ShardableApp {
 /** The factory of an app, with what declared apps add for backups. */
 export interface AppWithHooks {
   (group: string): JoinableApp;
-  /** Checks and converts a state that may have been written without shards. */
-  readonly fromUnsharded?: (snapshot: StoredSnapshot) => Promise<SnapshotSource>;
+  /** Checks and converts a state that may have been written without shards. `warn` receives what it drops. */
+  readonly fromUnsharded?: (snapshot: StoredSnapshot, warn: (text: string) => void) => Promise<SnapshotSource>;
   readonly holdEffects?: HoldEffects | undefined;
   /** The keys at which a restored group must be split. */
   readonly neededSplits?: (group: string) => readonly Key[];

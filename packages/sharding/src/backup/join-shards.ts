@@ -24,16 +24,22 @@ const PIECE_BYTES = 256 * 1024;
 /**
  * Turns a backup of all shards into the snapshot of one group that has all keys. It exports and imports keys as a move
  * does, so the app needs no extra methods, and every host computes the same state.
+ * @param warn receives what the conversion drops, once for all passes over the result.
  * @throws {InvalidArgumentError} from the iteration, if the source is the snapshot of one group that lacks keys.
  */
-export function joinShards(source: RestoreSource, newApp: AppWithHooks): RestoreSource {
+export function joinShards(source: RestoreSource, newApp: AppWithHooks, warn?: (text: string) => void): RestoreSource {
+  const warned = new Set<string>();
+  const warnOnce = (text: string): void => {
+    if (!warned.has(text)) warn?.(text);
+    warned.add(text);
+  };
   return async function* () {
     const { header, sessions, state, close } = await openResource(source());
     try {
       const reader = new BackupReader(state);
       if (!(await reader.hasShards())) {
         const all = await stateWithAllKeys(header.group, reader.bytes());
-        return yield* encodeResource(header, sessions, await converted(all, header, newApp));
+        return yield* encodeResource(header, sessions, await converted(all, header, newApp, warnOnce));
       }
       const { position, snapshot } = await join(reader.shards(), header, newApp);
       try {
@@ -63,12 +69,13 @@ async function converted(
   state: AsyncIterable<Uint8Array>,
   { index, term, time }: Position,
   { fromUnsharded }: AppWithHooks,
+  warn: (text: string) => void,
 ): Promise<ReturnType<SnapshotSource['read']>> {
   if (fromUnsharded === undefined) return state;
   // An app may read its snapshot several times.
   const pieces: Uint8Array[] = [];
   for await (const piece of state) pieces.push(copyBytes(piece));
-  return (await fromUnsharded({ index, term, time, read: () => asGenerator(pieces) })).read();
+  return (await fromUnsharded({ index, term, time, read: () => asGenerator(pieces) }, warn)).read();
 }
 
 async function join(

@@ -31,15 +31,15 @@ async function findOptions(
   const isOneOfSeveral =
     initial === 'new' && members.length > 1 && members.every(({ initialStore }) => initialStore === undefined);
   if (storage === undefined || (!isOneOfSeveral && restore === undefined)) return {};
+  const warn = (text: string): void => warnings({ log })('restore', text);
   const stored = await storage.load();
   const { identity, removed = [] } = stored;
   if (identity === undefined || classifyStore(stored).kind === 'empty')
     return isOneOfSeveral && restore !== undefined
-      ? { groups: { [first]: { ...groupOptions(first), restore: joinShards(restore, app) } } }
+      ? { groups: { [first]: { ...groupOptions(first), restore: joinShards(restore, app, warn) } } }
       : {};
   if (restore !== undefined)
-    warnings({ log })(
-      'restore',
+    warn(
       'the option restore is not used, because the storage has a service already. To restore the backup, start every ' +
         'initial member with a new folder. Otherwise, remove the option.',
     );

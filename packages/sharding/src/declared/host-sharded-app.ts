@@ -100,7 +100,8 @@ export function hostShardedApp<A extends DeclaredApp>(
       inspectService({ app, keys, replicas: () => [...running.values()].map(({ replica }) => replica) }),
       noticeService(shared.incidents, () => running.keys()),
     ],
-    fromUnsharded: (snapshot: StoredSnapshot) => assignShardKeys(app, keys, snapshot),
+    fromUnsharded: (snapshot: StoredSnapshot, warn: (text: string) => void) =>
+      assignShardKeys(app, keys, snapshot, warn),
     holdEffects: hasEffects(app) ? holdEffects : undefined,
     neededSplits: (group: string) => shardOf(group)?.neededSplits() ?? [],
     handle: workers.handle.bind(workers),

@@ -27,8 +27,8 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   /** Names the groups on this node whose last migration has failed. */
   readonly failedMigrations: () => string;
   readonly pauseWork: () => void;
-  /** Turns a backup into the snapshot of the first group. */
-  readonly convertBackup: (backup: RestoreSource) => RestoreSource;
+  /** Turns a backup into the snapshot of the first group. `warn` receives what that drops. */
+  readonly convertBackup: (backup: RestoreSource, warn: (text: string) => void) => RestoreSource;
   readonly compose: (options: ComposeOptions) => ShardComposition & {
     readonly saveShards: (
       signal: AbortSignal,
@@ -60,7 +60,7 @@ export function nodeParts<A extends DeclaredApp>(
     localReport: app.localReport,
     pauseWork: app.pauseWork,
     failedMigrations: () => namesText(app.failedMigrations().sort()),
-    convertBackup: (backup) => joinShards(backup, app),
+    convertBackup: (backup, warn) => joinShards(backup, app, warn),
     knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,
     endpoints: () => composed?.endpoints ?? [],
     compose({ initial, members, restore, clients, credential, usesTls }) {

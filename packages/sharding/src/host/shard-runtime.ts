@@ -251,7 +251,8 @@ export class ShardRuntime implements AsyncDisposable {
     warnOfUnknownOptions('ShardRuntime.begin', allOptions, { clients: true, credential: true });
     const { clients, credential } = allOptions;
     const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, app } = this.#options;
-    const restore = this.#options.restore && joinShards(this.#options.restore, app);
+    const warn = warnings(this.#options);
+    const restore = this.#options.restore && joinShards(this.#options.restore, app, (text) => warn('restore', text));
     const {
       first = 'main',
       replicas = 3,
@@ -263,7 +264,6 @@ export class ShardRuntime implements AsyncDisposable {
       const map = this.directory?.recent;
       return map === undefined || map.epoch === 0 ? undefined : Object.hasOwn(map.hosts, node);
     });
-    const warn = warnings(this.#options);
     if (!host.hasSnapshotStore)
       warn(
         'snapshots',
