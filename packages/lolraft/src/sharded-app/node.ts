@@ -1,10 +1,9 @@
 import type { Background, DeclaredApp } from '@lolraft/app';
-import { refuseLead, versionOfSnapshot, versionPlan } from '@lolraft/app/internal';
+import { refuseLead, versionPlan } from '@lolraft/app/internal';
 import { type Membership, NodeSecurity, openBackup } from '@lolraft/node/internal';
 import {
   type ClientTransport,
   InvalidArgumentError,
-  openResource,
   type Mounting,
   type RaftHost,
   type RestoreSource,
@@ -29,6 +28,7 @@ interface NodeParts extends LocalApp {
   readonly cron: unknown;
   readonly failedMigrations: () => string;
   readonly convertBackup: (backup: RestoreSource, warn: (text: string) => void) => RestoreSource;
+  readonly versionOfBackup: (converted: RestoreSource) => Promise<number | undefined>;
   readonly compose: (
     options: Membership & {
       readonly restore: RestoreSource | undefined;
@@ -149,7 +149,7 @@ function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>
       saved = await openBackup(file, () => undefined);
       const converted = parts.convertBackup(saved, warn);
       // Nothing is stored yet, so a backup that the app refuses leaves the folder usable.
-      backupVersion = await versionOfSnapshot((await openResource(converted())).state);
+      backupVersion = await parts.versionOfBackup(converted);
       // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
       if (!isManual(options) && Object.keys(options.members).length === 1)
         throw new InvalidArgumentError(

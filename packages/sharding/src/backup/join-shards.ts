@@ -11,7 +11,7 @@ import {
 import { RESTORE_LABEL } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { ImportContext, ShardableApp } from '../group/shardable-app.js';
-import { asGenerator, openShardState } from '../group/shard-snapshot.js';
+import { asGenerator, openShardState, shardSnapshot } from '../group/shard-snapshot.js';
 import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import type { AppWithHooks, JoinableApp } from './app-hooks.js';
@@ -23,7 +23,8 @@ const PIECE_BYTES = 256 * 1024;
 
 /**
  * Turns a backup of all shards into the snapshot of one group that has all keys. It exports and imports keys as a move
- * does, so the app needs no extra methods, and every host computes the same state.
+ * does, so the app needs no extra methods, and every host computes the same state. The snapshot also has the
+ * boundaries of the shards, at which the new service splits again.
  * @param warn receives what the conversion drops, once for all passes over the result.
  * @throws {InvalidArgumentError} from the iteration, if the source is the snapshot of one group that lacks keys.
  */
@@ -86,8 +87,10 @@ async function join(
   const merged = newApp(NO_GROUP);
   if (merged.snapshot === undefined) throw new InvalidArgumentError('to restore a backup, the app needs snapshot()');
   await merged.install(undefined);
+  const boundaries: Key[] = [];
   for await (const { range, snapshot } of shards) {
     [index, term] = [Math.max(index, snapshot.index), Math.max(term, snapshot.term)];
+    if (range.from !== '') boundaries.push(range.from);
     try {
       const part = newApp(NO_GROUP);
       await part.install(snapshot);
@@ -100,7 +103,9 @@ async function join(
       });
     }
   }
-  return { position: { index: index + RESTORE_GAP, term, time }, snapshot: merged.snapshot() };
+  const holdings = { held: [ALL_KEYS], last: 0 };
+  const shard = { version: 1, holdings, boundaries: boundaries.length === 0 ? undefined : boundaries } as const;
+  return { position: { index: index + RESTORE_GAP, term, time }, snapshot: shardSnapshot(shard, merged.snapshot()) };
 }
 
 function copyKeys(

@@ -1,10 +1,17 @@
 import type { Background, DeclaredApp } from '@lolraft/app';
-import type { LocalReport } from '@lolraft/app/internal';
-import type { ClientTransport, RaftHost, RestoreSource, SnapshotPart } from '@lolraft/raft-core';
+import { type LocalReport, versionOfSnapshot } from '@lolraft/app/internal';
+import {
+  type ClientTransport,
+  openResource,
+  type RaftHost,
+  type RestoreSource,
+  type SnapshotPart,
+} from '@lolraft/raft-core';
 import { joinShards } from '../backup/join-shards.js';
 import { type ReadShardsOptions, SHARD_TIMEOUT } from '../backup/read-shards.js';
 import { saveBackup } from '../backup/save-backup.js';
 import { ShardClient } from '../client/shard-client.js';
+import { openShardState } from '../group/shard-snapshot.js';
 import { FailureReporter } from '../host/failure-reporter.js';
 import { type ShardComposition, shardComposition } from '../host/shard-composition.js';
 import { ShardRuntime } from '../host/shard-runtime.js';
@@ -27,6 +34,8 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   /** Names the groups on this node whose last migration has failed. */
   readonly failedMigrations: () => string;
   readonly pauseWork: () => void;
+  /** The version of the app that a result of `convertBackup` has. It reads all of that. @throws {RaftError} */
+  readonly versionOfBackup: (converted: RestoreSource) => Promise<number | undefined>;
   /** Turns a backup into the snapshot of the first group. `warn` receives what that drops. */
   readonly convertBackup: (backup: RestoreSource, warn: (text: string) => void) => RestoreSource;
   readonly compose: (options: ComposeOptions) => ShardComposition & {
@@ -40,6 +49,11 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   readonly knowsMap: () => boolean;
   /** The addresses of the hosts that the node knew at its start. */
   readonly endpoints: () => readonly string[];
+}
+
+async function versionOfBackup(converted: RestoreSource): Promise<number | undefined> {
+  const { app } = await openShardState((await openResource(converted())).state);
+  return versionOfSnapshot(app);
 }
 
 /** @throws {InvalidArgumentError} */
@@ -61,6 +75,7 @@ export function nodeParts<A extends DeclaredApp>(
     pauseWork: app.pauseWork,
     failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup, warn) => joinShards(backup, app, warn),
+    versionOfBackup,
     knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,
     endpoints: () => composed?.endpoints ?? [],
     compose({ initial, members, restore, clients, credential, usesTls }) {

@@ -17,14 +17,14 @@ import {
 } from '@lolraft/raft-core';
 import { wrapApp, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { beginsFrame, encodeFrame } from '../frame.js';
-import { ALL_KEYS, describeRange, type Keys, rangesOf } from '../keys/key-range.js';
+import { ALL_KEYS, describeRange, type Key, type Keys, rangesOf } from '../keys/key-range.js';
 import { CallSample } from './call-sample.js';
 import { FRAGMENTS_SINCE } from './fragments.js';
 import { RangeOwnership, type StoredOwnership } from './range-ownership.js';
 import { decodeOrder, decodeShardQuery, type ShardQuery, RECOVERY_SINCE } from './orders.js';
 import type { ShardableApp, KeyTransfer } from './shardable-app.js';
 import { shardComparison } from './shard-comparison.js';
-import { openShardSnapshot, shardSnapshot } from './shard-snapshot.js';
+import { openShardSnapshot, shardSnapshot, type StoredShard } from './shard-snapshot.js';
 import { NOT_HERE } from './not-here.js';
 
 export interface ShardAppOptions {
@@ -45,6 +45,8 @@ export class ShardApp implements RaftApp {
   readonly #app: ShardableApp;
   readonly #initialOwnership: StoredOwnership;
   #ownership: RangeOwnership;
+  /** See `StoredShard`. */
+  #boundaries: readonly Key[] | undefined;
   /** Log time of the last entry. */
   #time = 0;
   // These exist only if the app has them, because the node detects features by their presence.
@@ -84,7 +86,7 @@ export class ShardApp implements RaftApp {
       },
       queryWithDeadline: (query) => (request, timeLeft) => this.#handleQuery(request) ?? query(request, timeLeft),
       beforeLocalRead: (before) => (request) => (beginsFrame(request) ? undefined : before(request)),
-      snapshot: (snapshot) => () => shardSnapshot({ version: 1, holdings: this.#ownership.freeze() }, snapshot()),
+      snapshot: (snapshot) => () => shardSnapshot(this.#freeze(), snapshot()),
       fold: 'unsupported',
       entryEvaluator: 'unsupported',
       prepareEntry: (prepare) => (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload)),
@@ -110,7 +112,7 @@ export class ShardApp implements RaftApp {
       sinceClusterVersion: durable.sinceClusterVersion ?? 0,
       checkpoint: (index) => {
         const checkpoint = durable.checkpoint(index);
-        const source = shardSnapshot({ version: 1, holdings: this.#ownership.freeze() }, checkpoint);
+        const source = shardSnapshot(this.#freeze(), checkpoint);
         return {
           files: checkpoint.files,
           sync: () => checkpoint.sync(),
@@ -124,7 +126,7 @@ export class ShardApp implements RaftApp {
       open: async (checkpoint) => {
         const { shard, app } = await openShardSnapshot(checkpoint);
         await durable.open(app);
-        this.#replaced(shard?.holdings, checkpoint.time);
+        this.#replaced(shard, checkpoint.time);
       },
     };
   }
@@ -132,6 +134,11 @@ export class ShardApp implements RaftApp {
   /** A read-only view of the served ranges, as of the last batch. */
   get holdings(): Pick<RangeOwnership, 'serves' | 'standing'> {
     return this.#ownership;
+  }
+
+  /** @internal Where the shards began, if the group was joined from a backup of several. */
+  get boundaries(): readonly Key[] {
+    return this.#boundaries ?? [];
   }
 
   /** @internal For reports. */
@@ -150,11 +157,17 @@ export class ShardApp implements RaftApp {
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     const opened = snapshot === undefined ? undefined : await openShardSnapshot(snapshot);
     await this.#app.install(opened?.app);
-    this.#replaced(opened?.shard?.holdings, snapshot?.time ?? 0);
+    this.#replaced(opened?.shard, snapshot?.time ?? 0);
   }
 
-  #replaced(holdings: StoredOwnership | undefined, time: number): void {
-    this.#ownership = new RangeOwnership(holdings ?? this.#initialOwnership);
+  #freeze(): StoredShard {
+    const holdings = this.#ownership.freeze();
+    return { version: 1, holdings, boundaries: holdings.last === 0 ? this.#boundaries : undefined };
+  }
+
+  #replaced(shard: StoredShard | undefined, time: number): void {
+    this.#ownership = new RangeOwnership(shard?.holdings ?? this.#initialOwnership);
+    this.#boundaries = shard?.boundaries;
     this.#time = time;
     this.#app.onServing?.(this.#ownership.serving());
   }

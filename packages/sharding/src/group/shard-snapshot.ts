@@ -1,19 +1,22 @@
 import { CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { ChunkReader } from '@lolraft/raft-core/internal';
 import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
+import type { Key } from '../keys/key-range.js';
 import type { StoredOwnership } from './range-ownership.js';
 
 /** The sharding layer's state in a group's snapshot. */
 export interface StoredShard {
   readonly version: 1;
   readonly holdings: StoredOwnership;
+  /** Where the shards of a restored backup began. The first group keeps them until its first move. */
+  readonly boundaries?: readonly Key[] | undefined;
 }
 
 /** The sharding layer's state, followed by the app's snapshot. */
 export function shardSnapshot(shard: StoredShard, app: SnapshotSource): SnapshotSource {
   // Until its first move, the first group may have members that run without shards. They read only the app's state.
   const { last, held, isHalted } = shard.holdings;
-  if (last === 0 && held.length > 0 && isHalted !== true) return app;
+  if (last === 0 && held.length > 0 && isHalted !== true && shard.boundaries === undefined) return app;
   return {
     read: async function* () {
       yield encodeFrame(shard);

@@ -50,7 +50,7 @@ export interface ShardRuntimeOptions {
    */
   readonly cuts?: (host: RaftHost) => MaybePromise<readonly Key[]>;
   /**
-   * A backup that a new service begins with, such as `() => createReadStream(file)`. The first group gets all keys.
+   * A backup that a new service begins with, such as `() => createReadStream(file)`. It keeps its boundaries.
    * Give it to each initial host, and at later starts the options of a host that joins.
    *
    * The shards are joined in temporary apps, for which `app` is called with the name `restore`. The same state must

@@ -17,6 +17,7 @@ import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
 import { DIRECTORY, observedDirectoryApp } from '../directory/directory-app.js';
+import { MAX_GROUPS } from '../directory/limits.js';
 import { mapService } from '../directory/map-service.js';
 import { checkPolicy } from '../directory/policy.js';
 import { EMPTY_MAP, isLaterGroup } from '../directory/shard-map.js';
@@ -219,11 +220,13 @@ export class ShardRuntime implements AsyncDisposable {
   async #initialSplits(host: RaftHost, first: string): Promise<readonly Key[]> {
     const wanted = (await this.#options.cuts?.(host)) ?? [];
     const { neededSplits }: AppWithHooks = this.#options.app;
-    if (neededSplits === undefined) return wanted;
     // This host may not have the restored state yet.
     await host.group(first).read(encodeShardQuery({ type: 'standing' }));
-    const needed = neededSplits(first);
-    return needed.length === 0 ? wanted : [...new Set([...wanted, ...needed])].sort();
+    const needed = neededSplits?.(first) ?? [];
+    // The first group and the directory count towards the limit, and the boundaries of a backup are optional.
+    const capacity = Math.max(0, MAX_GROUPS - 2 - wanted.length - needed.length);
+    const added = [...needed, ...(this.#apps.get(first)?.boundaries.slice(0, capacity) ?? [])];
+    return added.length === 0 ? wanted : [...new Set([...wanted, ...added])].sort();
   }
 
   #ownGroups(): readonly string[] | undefined {

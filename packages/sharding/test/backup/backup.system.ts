@@ -14,6 +14,7 @@ import { before, describe, it } from 'mocha';
 import { BACKUP_HEAD, encodeShard } from '../../src/backup/backup-format.js';
 import { joinShards } from '../../src/backup/join-shards.js';
 import { hostShardedApp } from '../../src/declared/index.js';
+import { openShardState } from '../../src/group/shard-snapshot.js';
 import {
   type KeyRange,
   type ShardableApp,
@@ -21,6 +22,7 @@ import {
   ShardAdmin,
   type ShardClient,
   type ShardHostOptions,
+  type ShardMap,
 } from '../../src/index.js';
 import { sharded1, version2 } from '../declared/support/bank.js';
 import { DeclaredService } from '../declared/support/service.js';
@@ -80,11 +82,20 @@ function saveGroup({ client }: MapService, group: string): Promise<Buffer> {
 /** The keys and values with which a service begins. */
 async function restored(file: Uint8Array): Promise<Record<string, string>> {
   const { state } = await openResource(joinShards(sourceOf(file), mapApp)());
-  return Object.fromEntries(JSON.parse(String(await collect(state))) as [string, string][]);
+  return Object.fromEntries(JSON.parse(String(await collect((await openShardState(state)).app))) as [string, string][]);
 }
 
 function adminOf(service: MapService): ShardAdmin {
   return new ShardAdmin(service.connection());
+}
+
+/** Waits until the service has shards that begin at exactly these keys. */
+function untilSplitAt(service: MapService, ...keys: string[]): Promise<ShardMap> {
+  const wanted = ['', ...keys].join();
+  return service.untilMap(
+    `it is split at ${keys.join()}`,
+    ({ shards, moves }) => shards.map(({ from }) => from).join() === wanted && moves.length === 0,
+  );
 }
 
 describe('the backup of a sharded service', function () {
@@ -109,12 +120,12 @@ describe('the backup of a sharded service', function () {
     expect(await restored(file)).to.deep.equal(values);
   });
 
-  it('bootstraps a service on three hosts, which restart with and without it', async () => {
+  it('bootstraps a service with its boundaries on three hosts, which restart with and without it', async () => {
     const lines: string[] = [];
     const options = { restore: sourceOf(file), cuts: () => ['g'], log: (line: string) => lines.push(line) };
     await using service = await new MapService().start(HOSTS, options);
     await using admin = adminOf(service);
-    await service.untilMap('it is cut', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
+    await untilSplitAt(service, 'g', 'm', 'p');
     // Only the first group shows that there was a backup.
     await admin.move({ from: '', to: 'g' }, HOSTS);
     const hasFirst = (): boolean =>
@@ -144,7 +155,8 @@ describe('the backup of a sharded service', function () {
       await service.start(['h4'], { ...options, restore: undefined, cluster });
       await using admin = new ShardAdmin(service.connection('h1', 'h4'));
       await service.untilMap('has h4', ({ id, hosts }) => id !== undefined && hosts['h4']?.store !== undefined);
-      await admin.split('m', { hosts: ['h4'] });
+      await untilSplitAt(service, 'm', 'p');
+      for (const range of [{ from: 'm', to: 'p' }, { from: 'p' }]) await admin.move(range, ['h4']);
       await service.write({ op: 'put', key: 'fig', value: 'new' });
       const mainOf = (id: string) => service.nodes.get(id)?.host.groups.get(groupId('main'));
       await service.until(
@@ -173,10 +185,7 @@ describe('the backup of a sharded service', function () {
     const logged = (text: string) => service.until(() => lines.some((line) => line.includes(text)), text);
     await using service = await new MapService().start(HOSTS, { restore: sourceOf(file), cuts: () => ['g'] });
     await using admin = adminOf(service);
-    const before = await service.untilMap(
-      'it is cut',
-      ({ shards, moves }) => shards.length === 2 && moves.length === 0,
-    );
+    const before = await untilSplitAt(service, 'g', 'm', 'p');
     // An automatic repair could renew the member before its group refuses the new store.
     await service.untilMap('it has a policy', ({ policy }) => policy !== undefined);
     await admin.configure({ automatic: false });
