@@ -112,7 +112,7 @@ export class Scheduler {
 
   #startDueTasks(): void {
     const { machine, entries, clock, signal, workers } = this.#leader;
-    if (workers.isPaused) return;
+    if (workers.isPaused || workers.isRestoring) return;
     this.#timer?.cancel();
     this.#runs.abortObsolete();
     // The end of a pause wakes the scheduler, and so does each comparison of the clocks.

@@ -137,11 +137,12 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   /** By the name of their queue. */
   readonly handlers = new Map<string, Handler>();
   readonly leads: ((lead: Lead) => unknown)[] = [];
-  /** Called after each registration. */
+  /** Called after each registration, and when `isRestoring` changes. */
   readonly listeners = new Set<() => void>();
   readonly calls: CallCounts;
   /** For a drill: no timer, effect, cron job or `lead` work runs on this node. Set it before the start. */
   #isPaused = false;
+  #isRestoring = false;
   readonly #app: A;
 
   constructor(app: A) {
@@ -155,6 +156,17 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
 
   pause(): void {
     this.#isPaused = true;
+  }
+
+  /** Whether shards of a backup are still missing. Tasks wait meanwhile, or they would use up their attempts. */
+  get isRestoring(): boolean {
+    return this.#isRestoring;
+  }
+
+  setRestoring(isRestoring: boolean): void {
+    if (this.#isRestoring === isRestoring) return;
+    this.#isRestoring = isRestoring;
+    for (const listener of this.listeners) detached(listener);
   }
 
   readonly handles = (task: Task): boolean => this.handlers.has(queueOf(task));

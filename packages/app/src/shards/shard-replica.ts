@@ -7,6 +7,7 @@ import { Replica, type ReplicaOptions } from '../host/replica.js';
 import { type Clocks, keyClockAt } from '../machine/key-clock.js';
 import type { Machine } from '../host/machine.js';
 import {
+  DERIVED_IDS_SINCE,
   decodeMessage,
   decodeRequest,
   type Entry,
@@ -192,6 +193,9 @@ export class ShardReplica {
   /** @throws {RaftError} to keep a piece out of the log for now. */
   checkImport(bytes: Uint8Array): void {
     const { manifest, sequence, keyClock } = readPieceHeader(bytes);
+    // Overdue timers must give their effects the keys that they had, as after `commandAfterRestore`.
+    if (this.#options.workers.isRestoring)
+      this.replica.entries.raise.require('a restore', { ignoresAbsent: true }, DERIVED_IDS_SINCE);
     // An absent member must not hold up a move. It needs this build anyway, to run an app with such keys.
     if (keyClock !== undefined)
       this.replica.entries.raise.require('a move with idempotency keys', {

@@ -24,6 +24,8 @@ export interface AppWithHooks {
   /** Checks and converts a state that may have been written without shards. `warn` receives what it drops. */
   readonly fromUnsharded?: (snapshot: StoredSnapshot, warn: (text: string) => void) => Promise<SnapshotSource>;
   readonly holdEffects?: HoldEffects | undefined;
+  /** Gets each map's `isRestoring`, before this host creates the groups of that map. */
+  readonly onRestoring?: (isRestoring: boolean) => void;
   /** The keys at which a restored group must be split. */
   readonly neededSplits?: (group: string) => readonly Key[];
 }

@@ -3,7 +3,6 @@ import { ChunkReader } from '@lolraft/raft-core/internal';
 import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
 import { asGenerator } from '../group/shard-snapshot.js';
 import type { Key, KeyRange } from '../keys/key-range.js';
-import type { ShardSnapshot } from './read-shards.js';
 
 /*
  * A backup of all shards is a snapshot file, which has the checksums. Its state is `BACKUP_HEAD` and then frames. Each
@@ -23,7 +22,13 @@ type BackupFrame =
 
 const encode: (frame: BackupFrame, bytes?: Uint8Array) => Uint8Array = encodeFrame;
 
-export async function* encodeShard({ header, range, state }: ShardSnapshot): AsyncGenerator<Uint8Array, void> {
+interface ShardToEncode {
+  readonly header: Position;
+  readonly range: KeyRange;
+  readonly state: AsyncIterable<Uint8Array>;
+}
+
+export async function* encodeShard({ header, range, state }: ShardToEncode): AsyncGenerator<Uint8Array, void> {
   const { index, term, time } = header;
   yield encode({ type: 'begin', range, index, term, time });
   for await (const bytes of state) yield encode({ type: 'state', length: bytes.length }, bytes);
@@ -34,6 +39,8 @@ export interface SavedShard {
   /** The shard's range. Ignore keys of the snapshot outside it. */
   readonly range: KeyRange;
   readonly snapshot: StoredSnapshot;
+  /** Bytes of the snapshot. */
+  readonly size: number;
 }
 
 /** Reads the state of a snapshot file, which may be a backup of all shards. */
@@ -72,7 +79,8 @@ export class BackupReader {
       else if (frame.type === 'end' && open !== undefined) {
         const { range, index, term, time, pieces } = open;
         [next, open] = [range.to, undefined];
-        yield { range, snapshot: { index, term, time, read: () => asGenerator(pieces) } };
+        const size = pieces.reduce((sum, { length }) => sum + length, 0);
+        yield { range, size, snapshot: { index, term, time, read: () => asGenerator(pieces) } };
       } else throw damaged('its shards are out of order');
     }
     if (next !== undefined) throw damaged(`it lacks the keys from ${JSON.stringify(next)} on`);

@@ -3,8 +3,6 @@ import {
   encodeResource,
   InvalidArgumentError,
   openResource,
-  RaftError,
-  RESTORE_GAP,
   type RestoreSource,
   type SnapshotSource,
 } from '@lolraft/raft-core';
@@ -16,15 +14,20 @@ import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import type { AppWithHooks, JoinableApp } from './app-hooks.js';
 import { BackupReader, type Position, type SavedShard } from './backup-format.js';
+import { type BackupOutline, canStage, NO_GROUP, outlineOf, stageBackup, withShard } from './staged-backup.js';
 
-/** The group name that the factory gets for temporary apps that belong to no group. */
-const NO_GROUP = 'restore';
+/**
+ * Bytes up to which the shards of a backup are joined in memory, so that all keys are served at once. It is a constant,
+ * because all hosts must compute the same snapshot.
+ */
+const MAX_JOINED_BYTES = 16 * 1024 * 1024;
 const PIECE_BYTES = 256 * 1024;
 
 /**
  * Turns a backup of all shards into the snapshot of one group that has all keys. It exports and imports keys as a move
  * does, so the app needs no extra methods, and every host computes the same state. The snapshot also has the
- * boundaries of the shards, at which the new service splits again.
+ * boundaries of the shards, at which the new service splits again. A large backup is not joined: see
+ * `staged-backup.ts`.
  * @param warn receives what the conversion drops, once for all passes over the result.
  * @throws {InvalidArgumentError} from the iteration, if the source is the snapshot of one group that lacks keys.
  */
@@ -42,9 +45,10 @@ export function joinShards(source: RestoreSource, newApp: AppWithHooks, warn?: (
         const all = await stateWithAllKeys(header.group, reader.bytes());
         return yield* encodeResource(header, sessions, await converted(all, header, newApp, warnOnce));
       }
-      const { position, snapshot } = await join(reader.shards(), header, newApp);
+      const outline = await outlineOf(reader.shards(), header);
+      const snapshot = await firstSnapshot(source, outline, newApp);
       try {
-        yield* encodeResource({ ...header, ...position }, [], snapshot.read());
+        yield* encodeResource({ ...header, ...outline.position }, [], snapshot.read());
       } finally {
         snapshot.release?.();
       }
@@ -57,8 +61,8 @@ export function joinShards(source: RestoreSource, newApp: AppWithHooks, warn?: (
 /** The app's state in the snapshot of one group. The group's moves are left out: a new map numbers its own from 1. */
 async function stateWithAllKeys(group: string, state: AsyncIterable<Uint8Array>): Promise<AsyncIterable<Uint8Array>> {
   const { shard, app, close } = await openShardState(state);
-  const { held = [ALL_KEYS], isForced } = shard?.holdings ?? {};
-  if (group !== DIRECTORY && isForced !== true && new KeySet(held).covers(ALL_KEYS)) return app;
+  const { held = [ALL_KEYS], isForced, staged } = shard?.holdings ?? {};
+  if (group !== DIRECTORY && isForced !== true && staged === undefined && new KeySet(held).covers(ALL_KEYS)) return app;
   await close();
   throw new InvalidArgumentError(
     `${RESTORE_LABEL}this is the snapshot of group ${group} alone, which does not have all keys of its service. ` +
@@ -79,33 +83,34 @@ async function converted(
   return (await fromUnsharded({ index, term, time, read: () => asGenerator(pieces) }, warn)).read();
 }
 
-async function join(
-  shards: AsyncIterable<SavedShard>,
-  { index, term, time }: Position,
+/** The shards of a backup that `outlineOf` has read. */
+async function* shardsIn(source: RestoreSource): AsyncGenerator<SavedShard, void> {
+  const { state, close } = await openResource(source());
+  try {
+    yield* new BackupReader(state).shards();
+  } finally {
+    await close();
+  }
+}
+
+async function firstSnapshot(
+  source: RestoreSource,
+  { shards, position: { index, time } }: BackupOutline,
   newApp: AppWithHooks,
-): Promise<{ readonly position: Position; readonly snapshot: SnapshotSource }> {
-  const merged = newApp(NO_GROUP);
-  if (merged.snapshot === undefined) throw new InvalidArgumentError('to restore a backup, the app needs snapshot()');
-  await merged.install(undefined);
-  const boundaries: Key[] = [];
-  for await (const { range, snapshot } of shards) {
-    [index, term] = [Math.max(index, snapshot.index), Math.max(term, snapshot.term)];
-    if (range.from !== '') boundaries.push(range.from);
-    try {
-      const part = newApp(NO_GROUP);
-      await part.install(snapshot);
-      copyKeys(part, merged, range, { index: index + RESTORE_GAP, time, exportTime: snapshot.time });
-    } catch (cause) {
-      const code = cause instanceof RaftError ? cause.code : 'INVALID_ARGUMENT';
-      const what = `this app cannot read the keys from ${JSON.stringify(range.from)} on`;
-      throw new RaftError(code, `${RESTORE_LABEL}${what}. Use the code that wrote the backup: ${String(cause)}`, {
-        cause,
-      });
-    }
+): Promise<SnapshotSource> {
+  const first = newApp(NO_GROUP);
+  if (first.snapshot === undefined) throw new InvalidArgumentError('to restore a backup, the app needs snapshot()');
+  await first.install(undefined);
+  const boundaries = shards.slice(1).map(({ range }) => range.from);
+  const isLarge = shards.reduce((sum, { size }) => sum + size, 0) > MAX_JOINED_BYTES;
+  if (isLarge && boundaries.length > 0 && canStage(first))
+    return stageBackup(shardsIn(source), shards, first.snapshot(), newApp);
+  for await (const shard of shardsIn(source)) {
+    const context = { index, time, exportTime: shard.snapshot.time };
+    await withShard(shard, newApp, (part) => copyKeys(part, first, shard.range, context));
   }
   const holdings = { held: [ALL_KEYS], last: 0 };
-  const shard = { version: 1, holdings, boundaries: boundaries.length === 0 ? undefined : boundaries } as const;
-  return { position: { index: index + RESTORE_GAP, term, time }, snapshot: shardSnapshot(shard, merged.snapshot()) };
+  return shardSnapshot({ version: 1, holdings, ...(boundaries.length > 0 && { boundaries }) }, first.snapshot());
 }
 
 function copyKeys(

@@ -109,9 +109,9 @@ function nameShard(error: unknown, map: ShardMap, key: Key): unknown {
  */
 async function confirmKey(group: RaftClient, key: Key, options: CallOptions): Promise<number> {
   const { index, value } = await group.read(encodeShardQuery({ type: 'standing' }), forwarded(options));
-  const { held, halted } = decodeShardResponse<MoveStatus>(value).value;
+  const { held, halted, staged } = decodeShardResponse<MoveStatus>(value).value;
   // A group that waits for the end of a recovery only claims its ranges, and may have given them away.
-  rangeAround(halted?.isForced === true ? [] : held, key);
+  rangeAround(halted?.isForced === true || staged !== undefined ? [] : held, key);
   return index;
 }
 
@@ -136,8 +136,8 @@ async function readShard(
       if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
       const { shard, app } = await openShardState(state);
       // A snapshot from before the first move has all keys.
-      const { held = [ALL_KEYS], isForced } = shard?.holdings ?? {};
-      const { to } = rangeAround(isForced === true ? [] : held, key);
+      const { held = [ALL_KEYS], isForced, staged } = shard?.holdings ?? {};
+      const { to } = rangeAround(isForced === true || staged !== undefined ? [] : held, key);
       const snapshot = { header, range: { from: key, to }, state: app };
       await visit(snapshot);
       return snapshot;

@@ -103,6 +103,7 @@ export function hostShardedApp<A extends DeclaredApp>(
     fromUnsharded: (snapshot: StoredSnapshot, warn: (text: string) => void) =>
       assignShardKeys(app, keys, snapshot, warn),
     holdEffects: hasEffects(app) ? holdEffects : undefined,
+    onRestoring: (isRestoring: boolean) => workers.setRestoring(isRestoring),
     neededSplits: (group: string) => shardOf(group)?.neededSplits() ?? [],
     handle: workers.handle.bind(workers),
     cron: workers.cron.bind(workers),

@@ -7,6 +7,7 @@ import {
   type RestoreSource,
   type SnapshotPart,
 } from '@lolraft/raft-core';
+import { BackupReader } from '../backup/backup-format.js';
 import { joinShards } from '../backup/join-shards.js';
 import { type ReadShardsOptions, SHARD_TIMEOUT } from '../backup/read-shards.js';
 import { saveBackup } from '../backup/save-backup.js';
@@ -34,7 +35,7 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   /** Names the groups on this node whose last migration has failed. */
   readonly failedMigrations: () => string;
   readonly pauseWork: () => void;
-  /** The version of the app that a result of `convertBackup` has. It reads all of that. @throws {RaftError} */
+  /** The oldest version of the app that a result of `convertBackup` has. It reads all of that. @throws {RaftError} */
   readonly versionOfBackup: (converted: RestoreSource) => Promise<number | undefined>;
   /** Turns a backup into the snapshot of the first group. `warn` receives what that drops. */
   readonly convertBackup: (backup: RestoreSource, warn: (text: string) => void) => RestoreSource;
@@ -52,8 +53,14 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
 }
 
 async function versionOfBackup(converted: RestoreSource): Promise<number | undefined> {
-  const { app } = await openShardState((await openResource(converted())).state);
-  return versionOfSnapshot(app);
+  const { app, backup } = await openShardState((await openResource(converted())).state);
+  if (backup === undefined) return versionOfSnapshot(app);
+  let oldest: number | undefined;
+  for await (const { snapshot } of new BackupReader(backup).shards()) {
+    const version = await versionOfSnapshot(snapshot.read());
+    if (version !== undefined) oldest = Math.min(oldest ?? version, version);
+  }
+  return oldest;
 }
 
 /** @throws {InvalidArgumentError} */

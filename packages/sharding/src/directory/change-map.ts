@@ -79,7 +79,16 @@ function applyChange(map: ShardMap, change: Exclude<MapChange, { type: 'recover'
     case 'admitHost':
       return admitHost(map, change.id);
     case 'move':
+      if (map.isRestoring === true && (change.to === map.first || beginsInFirst(map, change.range)))
+        throw new AppError(BUSY, `group ${map.first} restores a backup: wait for its end`, { retryable: true });
       return beginMove(map, change.range, change.to);
+    case 'restore':
+      // A late request must not move a shard that has arrived.
+      return beginsInFirst(map, change.range) ? beginMove(map, change.range, change.to) : map;
+    case 'restored': {
+      const { isRestoring, ...restored } = map;
+      return isRestoring === true ? restored : map;
+    }
     case 'place':
       return place(map, change.group, change.hosts);
     case 'step':
@@ -119,14 +128,20 @@ function checkReplicas(replicas: number): void {
 // ---- hosts ----
 
 function bootstrap(map: ShardMap, change: Extract<MapChange, { type: 'found' }>): ShardMap {
-  const { group, directory, hosts, replicas, cuts = [] } = change;
+  const { group, directory, hosts, replicas, cuts = [], isRestoring } = change;
   // All initial hosts propose the same change, and the first one wins.
   if (map.epoch > 0) return map;
   checked(() => groupId(group));
   if (isLaterGroup(group)) refuse(`${group} is a name for later groups: choose another one for the first`);
   checkReplicas(replicas);
   checkSplitKeys(cuts);
-  const initial = { ...map, first: group, shards: [{ from: '', group }], replicas };
+  const initial = {
+    ...map,
+    first: group,
+    shards: [{ from: '', group }],
+    replicas,
+    ...(isRestoring && { isRestoring }),
+  };
   const all = hosts.reduce(withHost, cuts.length === 0 ? initial : { ...initial, cuts });
   const ids = checkHosts(
     all,
@@ -275,6 +290,10 @@ function step(map: ShardMap, change: StepChange): ShardMap {
 }
 
 // ---- moves ----
+
+function beginsInFirst(map: ShardMap, range: KeyRange): boolean {
+  return shardsOf(map, range)[0]?.group === map.first;
+}
 
 function beginMove(map: ShardMap, range: KeyRange, to: string | readonly string[]): ShardMap {
   if (isEmptyRange(range)) refuse(`there is no key from ${describeRange(range)}`);

@@ -21,6 +21,10 @@ export type MapChange =
   | ({ readonly type: 'move'; readonly range: KeyRange; readonly to: string | readonly string[] } & ExpectedEpoch)
   /** A group is to have these members. If the map has an id, this replaces a placement that is under way. */
   | ({ readonly type: 'place'; readonly group: string; readonly hosts: readonly string[] } & ExpectedEpoch)
+  /** Moves a staged shard to a new group on these hosts. Only builds that can read the first group know this change. */
+  | { readonly type: 'restore'; readonly range: KeyRange; readonly to: readonly string[] }
+  /** No shard is staged any more. */
+  | { readonly type: 'restored' }
   | StepChange
   | ReconcilerChange;
 
@@ -87,6 +91,8 @@ export type HostsChange =
       readonly replicas: number;
       /** The initial split keys, in order. */
       readonly cuts?: readonly Key[] | undefined;
+      /** @internal See `ShardMap`. */
+      readonly isRestoring?: true | undefined;
     }
   /** Registers a host, or updates its address or zone. */
   | ({ readonly type: 'host' } & HostLocation);

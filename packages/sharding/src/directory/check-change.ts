@@ -40,6 +40,7 @@ const BOOTSTRAP: Fields = {
   hosts: listOf(objectOf(HOST)),
   replicas: isInteger,
   cuts: optional(isStrings),
+  isRestoring: optional((value) => value === true),
 };
 const recordOf =
   (check: Check): Check =>
@@ -82,6 +83,8 @@ const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
   removeHost: { id: isString, time: isInteger },
   admitHost: { id: isString },
   move: { range: isRange, to: (value) => isString(value) || isStrings(value), expected },
+  restore: { range: isRange, to: isStrings },
+  restored: {},
   place: { group: isString, hosts: isStrings, expected },
   step: { move: isInteger, phase: (value) => ['switch', 'clean', 'cancel', 'done'].includes(value as string) },
   placed: { group: isString, hosts: isStrings },

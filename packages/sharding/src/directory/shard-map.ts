@@ -111,6 +111,8 @@ export interface ShardMap {
   readonly shards: readonly Shard[];
   /** The initial split keys that are still pending. The hosts split at them, move by move. */
   readonly cuts?: readonly Key[] | undefined;
+  /** @internal The first group has staged shards of a backup, which only the change `restore` moves. */
+  readonly isRestoring?: true | undefined;
   readonly moves: readonly Move[];
   /** How many replicas a group is to have. */
   readonly replicas: number;

@@ -98,6 +98,13 @@ export type ShardQuery =
       readonly maxBytes: number;
     };
 
+/** A shard of a backup that the first group has not handed over yet: see `backup/staged-backup.ts`. */
+export interface StagedShard {
+  readonly range: KeyRange;
+  /** Bytes in the backup. */
+  readonly size: number;
+}
+
 /** A group's progress in its last move. It is the response to each order, and to the status query. */
 export interface MoveStatus {
   /** The id of the last move that the group has seen, or 0. */
@@ -110,6 +117,8 @@ export interface MoveStatus {
   readonly held: readonly KeyRange[];
   /** Set only between `halt` and `settle`. `range` is the range of the interrupted move, if any. */
   readonly halted?: { readonly range?: KeyRange | undefined; readonly isForced?: true } | undefined;
+  /** @internal The first shard that is staged. The group serves no key while there is one. */
+  readonly staged?: StagedShard | undefined;
   /** The group's last recovery, even after it has ended. */
   readonly recovery?: RecoveryRecord | undefined;
 }

@@ -8,6 +8,7 @@ import {
   type Keys,
   rangeOf,
   rangesOf,
+  sameRange,
 } from '../keys/key-range.js';
 import { KeySet, type KeySetLimits } from '../keys/key-set.js';
 import { type FragmentOrder, type Fragments, joinFragments, withFragment } from './fragments.js';
@@ -20,6 +21,7 @@ import {
   type Order,
   type MoveStatus,
   type RecoveryRecord,
+  type StagedShard,
 } from './orders.js';
 import { type Serving, type OwnershipPeriod, withArrival, withDeparture, withoutOld } from './ownership-periods.js';
 
@@ -60,6 +62,8 @@ export interface StoredOwnership {
   /** See the order `halt`. */
   readonly isForced?: true | undefined;
   readonly recovery?: RecoveryRecord | undefined;
+  /** @internal In the order of keys. Absent: none. */
+  readonly staged?: readonly StagedShard[] | undefined;
 }
 
 /** The log position of an order. */
@@ -82,8 +86,11 @@ export class RangeOwnership {
   #isHalted: boolean;
   #isForced: boolean;
   #recovery: RecoveryRecord | undefined;
+  #staged: readonly StagedShard[];
 
-  constructor({ held, last, leaving, coming, unswept, stays = [], isHalted, isForced, recovery }: StoredOwnership) {
+  constructor(stored: StoredOwnership) {
+    const { held, last, leaving, coming, unswept, stays = [], isHalted, isForced, recovery, staged = [] } = stored;
+    this.#staged = staged;
     this.#recovery = recovery;
     this.#isForced = isForced === true;
     this.#isHalted = isHalted === true;
@@ -107,12 +114,27 @@ export class RangeOwnership {
       ...(this.#isHalted && { isHalted: true }),
       ...(this.#isForced && { isForced: true }),
       ...(this.#recovery && { recovery: this.#recovery }),
+      ...(this.isStaging && { staged: this.#staged }),
     };
+  }
+
+  /** @internal Whether the group has shards of a backup to hand over. */
+  get isStaging(): boolean {
+    return this.#staged.length > 0;
+  }
+
+  /** @internal The range of the move that takes keys from this group. */
+  get leavingRange(): KeyRange | undefined {
+    return this.#leaving?.range;
+  }
+
+  get #servesNothing(): boolean {
+    return this.#isForced || this.isStaging;
   }
 
   serving(): Serving {
     return {
-      held: this.#isForced ? [] : this.#held.ranges,
+      held: this.#servesNothing ? [] : this.#held.ranges,
       stays: this.#periods,
       settled: this.#coming === undefined ? this.#last : this.#last - 1,
     };
@@ -134,11 +156,12 @@ export class RangeOwnership {
         halted: { range: (leaving ?? coming)?.range, ...(this.#isForced && { isForced: true }) },
       }),
       ...(this.#recovery && { recovery: this.#recovery }),
+      ...(this.isStaging && { staged: this.#staged[0] }),
     };
   }
 
   serves(keys: Keys): boolean {
-    return rangesOf(keys).every((range) => !this.#isForced && this.#held.covers(range));
+    return rangesOf(keys).every((range) => !this.#servesNothing && this.#held.covers(range));
   }
 
   /** Records a write to these keys. If they are being copied, the next round copies them again. */
@@ -156,6 +179,7 @@ export class RangeOwnership {
     switch (order.type) {
       case 'leave':
         if (!this.#held.covers(order.range)) return;
+        if (this.isStaging && !this.#staged.some(({ range }) => sameRange(range, order.range))) return;
         this.#last = order.move;
         this.#leaving = { range: order.range, round: 0, copied: [order.range], isReleased: false };
         this.#touched = new KeySet([], TOUCHED_LIMITS);
@@ -168,6 +192,7 @@ export class RangeOwnership {
         if (this.#leaving?.isReleased === false) this.#leaving = undefined;
         return;
       case 'come':
+        if (this.isStaging) return;
         this.#last = order.move;
         this.#coming = { range: order.range, round: 0, next: order.range.from };
         return;
@@ -208,6 +233,7 @@ export class RangeOwnership {
       this.#held.delete(range);
       app.importKeys(range, undefined, { ...context, exportTime: context.time });
     }
+    this.#staged = this.#staged.filter(({ range }) => this.#held.covers(range));
     this.#last = move;
     this.#isHalted = false;
     this.#isForced = false;
@@ -292,7 +318,9 @@ export class RangeOwnership {
 
   #sweep(app: KeyTransfer, context: OrderContext): void {
     if (this.#leaving?.isReleased === true) {
-      this.#unswept = this.#leaving.range;
+      const left = this.#leaving.range;
+      this.#staged = this.#staged.filter(({ range }) => !sameRange(range, left));
+      this.#unswept = left;
       this.#leaving = undefined;
     } else if (this.#coming !== undefined) {
       this.#unswept = this.#coming.range;

@@ -16,6 +16,7 @@ import {
   type StoredSnapshot,
 } from '@lolraft/raft-core';
 import { wrapApp, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import type { StagedBackup } from '../backup/staged-backup.js';
 import { beginsFrame, encodeFrame } from '../frame.js';
 import { ALL_KEYS, describeRange, type Key, type Keys, rangesOf } from '../keys/key-range.js';
 import { CallSample } from './call-sample.js';
@@ -24,12 +25,14 @@ import { RangeOwnership, type StoredOwnership } from './range-ownership.js';
 import { decodeOrder, decodeShardQuery, type ShardQuery, RECOVERY_SINCE } from './orders.js';
 import type { ShardableApp, KeyTransfer } from './shardable-app.js';
 import { shardComparison } from './shard-comparison.js';
-import { openShardSnapshot, shardSnapshot, type StoredShard } from './shard-snapshot.js';
+import { openShardSnapshot, shardSnapshot, stagedSnapshot, type StoredShard } from './shard-snapshot.js';
 import { NOT_HERE } from './not-here.js';
 
 export interface ShardAppOptions {
   /** The keys that a new group serves: all for the first group, and none for others, which get theirs by moves. */
   readonly begins: 'with everything' | 'with nothing';
+  /** @internal For the first group, which may begin with a backup. */
+  readonly backup?: Pick<StagedBackup, 'read' | 'shardAt' | 'unload' | 'close'> | undefined;
 }
 
 /** Yields batches of commands for the app, and receives their responses. */
@@ -44,6 +47,7 @@ export class ShardApp implements RaftApp {
   readonly calls = new CallSample();
   readonly #app: ShardableApp;
   readonly #initialOwnership: StoredOwnership;
+  readonly #backup: ShardAppOptions['backup'];
   #ownership: RangeOwnership;
   /** See `StoredShard`. */
   #boundaries: readonly Key[] | undefined;
@@ -65,8 +69,9 @@ export class ShardApp implements RaftApp {
 
   /** @throws {InvalidArgumentError} on an app that makes snapshots only by `fold`. */
   constructor(app: ShardableApp, options: ShardAppOptions) {
-    warnOfUnknownOptions('ShardApp', options, { begins: true });
-    const { begins } = options;
+    warnOfUnknownOptions('ShardApp', options, { begins: true, backup: true });
+    const { begins, backup } = options;
+    this.#backup = backup;
     this.#app = app;
     this.#initialOwnership = { held: begins === 'with everything' ? [ALL_KEYS] : [], last: 0 };
     this.#ownership = new RangeOwnership(this.#initialOwnership);
@@ -86,7 +91,7 @@ export class ShardApp implements RaftApp {
       },
       queryWithDeadline: (query) => (request, timeLeft) => this.#handleQuery(request) ?? query(request, timeLeft),
       beforeLocalRead: (before) => (request) => (beginsFrame(request) ? undefined : before(request)),
-      snapshot: (snapshot) => () => shardSnapshot(this.#freeze(), snapshot()),
+      snapshot: (snapshot) => () => this.#snapshotWith(snapshot()),
       fold: 'unsupported',
       entryEvaluator: 'unsupported',
       prepareEntry: (prepare) => (payload) => (beginsFrame(payload) ? this.#checkOrder(payload) : prepare(payload)),
@@ -160,13 +165,32 @@ export class ShardApp implements RaftApp {
     this.#replaced(opened?.shard, snapshot?.time ?? 0);
   }
 
+  #snapshotWith(app: SnapshotSource): SnapshotSource {
+    const backup = this.#stagedBackup;
+    if (backup === undefined) return shardSnapshot(this.#freeze(), app);
+    return stagedSnapshot(this.#ownership.freeze(), app, () => backup.read());
+  }
+
+  get #stagedBackup(): ShardAppOptions['backup'] {
+    return this.#ownership.isStaging ? this.#backup : undefined;
+  }
+
+  /** Frees what the group no longer needs of a backup. */
+  #releaseBackup(): void {
+    if (!this.#ownership.isStaging) void this.#backup?.close();
+    else if (this.#ownership.leavingRange === undefined) this.#backup?.unload();
+  }
+
   #freeze(): StoredShard {
     const holdings = this.#ownership.freeze();
     return { version: 1, holdings, boundaries: holdings.last === 0 ? this.#boundaries : undefined };
   }
 
   #replaced(shard: StoredShard | undefined, time: number): void {
+    if (shard?.holdings.staged !== undefined && this.#backup === undefined)
+      throw new InvalidArgumentError('this group has a backup that is being restored, so it needs a ShardHost');
     this.#ownership = new RangeOwnership(shard?.holdings ?? this.#initialOwnership);
+    this.#releaseBackup();
     this.#boundaries = shard?.boundaries;
     this.#time = time;
     this.#app.onServing?.(this.#ownership.serving());
@@ -228,6 +252,7 @@ export class ShardApp implements RaftApp {
       // The app skips the numbers that a lost group may have given out for the keys that it takes over.
       if (decoded.order.type === 'settle' && decoded.bytes.length > 0) yield [{ ...command, payload: decoded.bytes }];
       this.#ownership.obey(decoded.order, decoded.bytes, this.#app, { index, time });
+      this.#releaseBackup();
       if (decoded.order.type !== 'put') this.#app.onServing?.(this.#ownership.serving());
       responses.push(encodeFrame(this.#ownership.standing()));
     }
@@ -251,8 +276,17 @@ export class ShardApp implements RaftApp {
 
   #respond(query: ShardQuery): Uint8Array {
     if (query.type === 'standing') return encodeFrame(this.#ownership.standing());
-    const copied = this.#ownership.copy(query, this.#app, this.#time);
+    const source = this.#copySource();
+    const copied = source && this.#ownership.copy(query, source.app, source.time);
     return copied === undefined ? encodeFrame(null) : encodeFrame(copied.piece, concat(copied.bytes));
+  }
+
+  /** The app that has the leaving keys, and its log time. Undefined while a staged shard loads: the move asks again. */
+  #copySource(): { readonly app: KeyTransfer; readonly time: number } | undefined {
+    const backup = this.#stagedBackup;
+    if (backup === undefined) return { app: this.#app, time: this.#time };
+    const range = this.#ownership.leavingRange;
+    return range && backup.shardAt(range.from);
   }
 }
 

@@ -1,4 +1,4 @@
-import { CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
+import { CorruptionError, copyBytes, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { ChunkReader } from '@lolraft/raft-core/internal';
 import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
 import type { Key } from '../keys/key-range.js';
@@ -26,6 +26,31 @@ export function shardSnapshot(shard: StoredShard, app: SnapshotSource): Snapshot
   };
 }
 
+/** The header of a snapshot that ends with a backup. A backup has version 2, and older builds refuse version 3. */
+interface StagedHeader {
+  readonly version: 3;
+  readonly holdings: StoredOwnership;
+  readonly appBytes: number;
+}
+
+/** The snapshot of a group with staged shards: the header, that of its app without keys, and the backup. */
+export function stagedSnapshot(
+  holdings: StoredOwnership,
+  app: SnapshotSource,
+  backup: () => AsyncIterable<Uint8Array>,
+): SnapshotSource {
+  return {
+    read: async function* () {
+      const pieces: Uint8Array[] = [];
+      for await (const piece of app.read()) pieces.push(copyBytes(piece));
+      const bytes = Buffer.concat(pieces);
+      yield encodeFrame({ version: 3, holdings, appBytes: bytes.length } satisfies StagedHeader, bytes);
+      yield* backup();
+    },
+    release: () => app.release?.(),
+  };
+}
+
 /** The two parts of a snapshot. One from before the group was sharded has only the app's part. */
 export interface OpenedSnapshot {
   readonly shard: StoredShard | undefined;
@@ -45,6 +70,8 @@ export async function openShardSnapshot(snapshot: StoredSnapshot): Promise<Opene
 export interface OpenedState {
   readonly shard: StoredShard | undefined;
   readonly app: AsyncIterable<Uint8Array>;
+  /** The state of the backup, if the group has staged shards. */
+  readonly backup?: AsyncIterable<Uint8Array>;
   /** Closes the stream. Call it if you do not iterate `app`. */
   readonly close: () => Promise<void>;
 }
@@ -60,7 +87,14 @@ export async function openShardState(pieces: AsyncIterable<Uint8Array>): Promise
     if (!beginsFrame(head)) return { shard: undefined, app: prepend(head, rest), close };
     const end = valueEnd(head) ?? Infinity;
     if (head.length < end) throw new CorruptionError('the snapshot of a shard is cut short');
-    const shard = decodeFrame(head.subarray(0, end))?.value as StoredShard;
+    const shard = decodeFrame(head.subarray(0, end))?.value as StoredShard | StagedHeader;
+    if (shard.version === 3) {
+      const reader = new ChunkReader(prepend(head.subarray(end), rest));
+      const bytes = await reader.take(shard.appBytes);
+      if (bytes.length < shard.appBytes) throw new CorruptionError('the snapshot of a shard is cut short');
+      const backup = prepend(reader.buffered, rest);
+      return { shard: { version: 1, holdings: shard.holdings }, app: thenClose(bytes, close), backup, close };
+    }
     if ((shard.version as number) !== 1)
       throw new CorruptionError(`the snapshot of a shard has version ${shard.version}, which this build does not know`);
     return { shard, app: prepend(head.subarray(end), rest), close };
@@ -88,6 +122,14 @@ async function* prepend(
 ): AsyncGenerator<Uint8Array, void, undefined> {
   if (first.length > 0) yield first;
   yield* rest;
+}
+
+async function* thenClose(bytes: Uint8Array, close: () => Promise<void>): AsyncGenerator<Uint8Array, void, undefined> {
+  try {
+    yield bytes;
+  } finally {
+    await close();
+  }
 }
 
 async function* appState(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {

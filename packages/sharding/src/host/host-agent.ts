@@ -48,6 +48,8 @@ export interface HostAgentOptions {
     readonly replicas: () => MaybePromise<number>;
     /** The initial split keys. */
     readonly cuts?: () => MaybePromise<readonly Key[]>;
+    /** Whether the first group has staged shards. It is called after `cuts`. */
+    readonly isRestoring?: () => boolean;
   };
   /** Whether this host's replica has applied the creation of the map. Then it can set the initial policy too. */
   readonly hasAppliedBootstrap: () => boolean;
@@ -270,6 +272,7 @@ export class HostAgent {
       hosts,
       replicas: await bootstrap.replicas(),
       cuts: await bootstrap.cuts?.(),
+      isRestoring: bootstrap.isRestoring?.() === true || undefined,
     };
     const stores = Object.fromEntries(voters.flatMap(({ id, store }) => (store === undefined ? [] : [[id, store]])));
     await directory.change(clusterVersion >= STORES_SINCE ? { type: 'withStores', change, stores } : change);

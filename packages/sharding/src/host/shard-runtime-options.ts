@@ -53,7 +53,7 @@ export interface ShardRuntimeOptions {
    * A backup that a new service begins with, such as `() => createReadStream(file)`. It keeps its boundaries.
    * Give it to each initial host, and at later starts the options of a host that joins.
    *
-   * The shards are joined in temporary apps, for which `app` is called with the name `restore`. The same state must
+   * The shards are read in temporary apps, for which `app` is called with the name `restore`. The same state must
    * give the same snapshot bytes on each host, because the cluster id depends on them.
    */
   readonly restore?: RestoreSource | undefined;

@@ -13,6 +13,7 @@ import { because, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { AppWithHooks } from '../backup/app-hooks.js';
 import { captureService } from '../backup/capture-service.js';
 import { joinShards } from '../backup/join-shards.js';
+import { StagedBackup } from '../backup/staged-backup.js';
 import { DirectoryClient } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
@@ -102,6 +103,7 @@ export class ShardRuntime implements AsyncDisposable {
   readonly #options: ShardRuntimeOptions;
   readonly #reports: HostReports;
   readonly #apps = new Map<string, ShardApp>();
+  readonly #backup: StagedBackup;
   #directoryApp: ReturnType<typeof observedDirectoryApp> | undefined;
   #hasAppliedBootstrap = false;
   #running: Running | undefined;
@@ -115,11 +117,18 @@ export class ShardRuntime implements AsyncDisposable {
     // A host that is starting has not read its note yet.
     const isNewService = (): boolean => this.#running?.note.isNewService ?? true;
     const onBootstrap = (): void => void (this.#hasAppliedBootstrap = true);
+    const { first = 'main' } = options;
+    this.#backup = new StagedBackup({
+      newApp: options.app,
+      snapshot: () => this.#readSnapshot(first),
+      onCloseError: (error) => options.onTrouble?.('the backup that is restored', error),
+    });
     this.storedGroups = (group) => {
       if (group === DIRECTORY)
         return { app: (this.#directoryApp = observedDirectoryApp(EMPTY_MAP, isNewService, onBootstrap)) };
       const app = new ShardApp(options.app(group), {
         begins: isLaterGroup(group) ? 'with nothing' : 'with everything',
+        backup: group === first ? this.#backup : undefined,
       });
       this.#apps.set(group, app);
       return { app };
@@ -156,6 +165,24 @@ export class ShardRuntime implements AsyncDisposable {
   /** @internal A readable reason why this host does not follow the map, if it does not. */
   get problem(): string | undefined {
     return this.#running?.agent.problem;
+  }
+
+  /** @internal How far the restore of a backup has come, while shards are missing. */
+  get restoreProblem(): string | undefined {
+    const map = this.directory?.recent ?? EMPTY_MAP;
+    if (map.isRestoring !== true && !this.#isStaging) return undefined;
+    const count = map.shards.filter(({ group }) => group !== map.first).length;
+    return `a backup is restored shard by shard (${count} so far), and the other keys are not served yet: wait`;
+  }
+
+  get #isStaging(): boolean {
+    return this.#apps.get(this.#options.first ?? 'main')?.holdings.standing().staged !== undefined;
+  }
+
+  /** A host takes snapshots after this runtime has closed, so no signal ends the read. */
+  async *#readSnapshot(group: string): AsyncGenerator<Uint8Array, void> {
+    for await (const { bytes } of this.#started.host.group(group).readSnapshot(new AbortController().signal))
+      yield bytes;
   }
 
   /** @internal What the conversion to shards waits for. As a note of the node, it reaches nodes without shards too. */
@@ -287,6 +314,7 @@ export class ShardRuntime implements AsyncDisposable {
     const stopJoining = await initialGroups.create();
     const stopForgetting = host.events.on('groupChanged', ({ group, change }) => {
       if (change === 'removed') this.#apps.delete(group);
+      if (change === 'removed' && group === first) void this.#backup.close();
     });
     const end = new AbortController();
     const sizes = new ShardSizes(clock, end.signal, (error) => onTrouble?.('the size of a shard', error));
@@ -338,6 +366,7 @@ export class ShardRuntime implements AsyncDisposable {
         (await groups.call(group, map, (client) => client.status(undefined, { timeout: STATUS_TIMEOUT }))).membership
           .members,
     });
+    const { onRestoring }: AppWithHooks = app;
     const agent = new HostAgent({
       ...common,
       host,
@@ -345,7 +374,10 @@ export class ShardRuntime implements AsyncDisposable {
       policy,
       hasAppliedBootstrap: () => this.#hasAppliedBootstrap,
       replicas: localReplicas,
-      onMap: (map) => groups.retain(map),
+      onMap: (map) => {
+        groups.retain(map);
+        onRestoring?.(map.isRestoring === true);
+      },
       fetchRegistered: (map) => surveyHost(host.id, map, groups),
       warn,
       bootstrap: {
@@ -353,6 +385,7 @@ export class ShardRuntime implements AsyncDisposable {
         directory: DIRECTORY,
         replicas: () => (typeof replicas === 'number' ? replicas : replicas(host)),
         cuts: () => this.#initialSplits(host, first),
+        isRestoring: () => this.#isStaging,
       },
       ...(zone === undefined ? undefined : { zone }),
     });
@@ -388,7 +421,7 @@ export class ShardRuntime implements AsyncDisposable {
     const { directory, groups, coordinator, agent, conversion, stopListening } = this.#running;
     stopListening();
     // Calls that are under way end with the clients.
-    const ends = [coordinator.close(), agent.close(), conversion.close()];
+    const ends = [coordinator.close(), agent.close(), conversion.close(), this.#backup.close()];
     if (this.#monitor !== undefined) ends.push(this.#monitor.close());
     await Promise.all([groups.close(), directory.close()]);
     await Promise.all(ends);

@@ -19,6 +19,7 @@ import { survey } from '../survey/survey.js';
 import { advanceMove, endCancelledMove, hasCopy, statusAfterSweep } from './advance-move.js';
 import { checkMembersHaveShards } from './check-members.js';
 import { nextInitialSplit } from './next-initial-split.js';
+import { isRestoring, RestoreMoves } from './restore-shards.js';
 
 /** Milliseconds. */
 export interface CoordinatorTimes {
@@ -77,6 +78,7 @@ export class MoveCoordinator {
   readonly #end = new AbortController();
   readonly #tasks: Tasks;
   readonly #groups: GroupReconciler;
+  readonly #restore: RestoreMoves;
   /** When groups were first seen without keys. */
   readonly #emptySince = new Map<string, number>();
   /** When each group was last asked for a key to split at. */
@@ -98,6 +100,7 @@ export class MoveCoordinator {
     this.#spreadAt = options.clock.now();
     this.#tasks = new Tasks({ onDone: () => this.#wake(), onFailure: (name, error) => this.#failed(name, error) });
     this.#groups = new GroupReconciler(options, this.#tasks);
+    this.#restore = new RestoreMoves(options.directory, options.groups);
   }
 
   start(): void {
@@ -144,14 +147,25 @@ export class MoveCoordinator {
     const view = new ServiceView(map, this.#reports);
     this.#advanceMoves(view);
     this.#groups.run(view);
-    const range = nextInitialSplit(map);
-    if (range !== undefined && this.#conditions !== undefined)
-      this.#tasks.run('the initial shards', () => this.#startInitialSplit(map, range));
+    this.#createShards(view);
     this.#removeEmpty(view);
     const now = clock.now();
     const scaled = SURVEY_INTERVAL.perGroup * Object.keys(map.groups).length;
     if (now - this.#surveyAt >= Math.max(SURVEY_INTERVAL.least, scaled, this.#times.interval))
       this.#tasks.run('the reports of the hosts', (signal) => this.#survey(map, signal));
+  }
+
+  /** Creates the shards of a new service: first those of its backup, and then those of its initial split keys. */
+  #createShards(view: ServiceView): void {
+    const { map } = view;
+    const conditions = this.#conditions;
+    if (conditions === undefined) return;
+    if (isRestoring(view)) {
+      this.#tasks.run('the restore', () => this.#restore.advance(map, conditions));
+      return;
+    }
+    const range = nextInitialSplit(map);
+    if (range !== undefined) this.#tasks.run('the initial shards', () => this.#startInitialSplit(map, range));
   }
 
   #advanceMoves(view: ServiceView): void {

@@ -154,11 +154,12 @@ function missingProblems(health: ServiceHealth): Problem[] {
   });
 }
 
-function whyUnserved({ groups, moves }: ServiceHealth, id: string): string {
+function whyUnserved({ map, groups, moves }: ServiceHealth, id: string): string {
   if (id === UNKNOWN_GROUP) return 'no group with a leader has them';
   const group = groups.find((each) => each.id === id);
   if (group === undefined || group.state === 'unavailable') return `${id} is unavailable`;
   if (group.isHalted) return `${id} waits for a recovery`;
+  if (id === map.first && map.isRestoring === true) return 'they wait for their turn in the restore of a backup';
   const move = moves.find(({ source, target }) => source === id || target === id);
   if (move !== undefined) return `${id} waits for move ${move.id}`;
   return `${id} does not have them. If that lasts, "raftctl recover" looks for them (read ${RUNBOOK})`;

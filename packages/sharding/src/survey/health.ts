@@ -145,7 +145,7 @@ function unservedParts(view: ServiceView, shard: ShardRange): ShardRange[] {
   if (!view.isAvailable(shard.group)) return [shard];
   const standing = view.leader(shard.group)?.standing;
   if (standing === undefined) return [];
-  if (standing.halted?.isForced === true) return [shard];
+  if (standing.halted?.isForced === true || standing.staged !== undefined) return [shard];
   const moves = view.map.moves.filter(({ source, target }) => source === shard.group || target === shard.group);
   const moving = moves.filter(({ source, target }) => view.isAvailable(source) && view.isAvailable(target));
   const unserved = new KeySet([shard]);

@@ -10,7 +10,7 @@ import {
 import { ShardAdmin } from '../../../src/index.js';
 import { MapService } from '../../support/service.js';
 
-/** Hosts of a declared app in one process. Three of them bootstrap the service. */
+/** Hosts of a declared app in one process. By default, three of them bootstrap the service. */
 export class DeclaredService implements AsyncDisposable {
   readonly service: MapService;
   readonly admin: ShardAdmin;
@@ -20,8 +20,8 @@ export class DeclaredService implements AsyncDisposable {
   readonly divergences: unknown[] = [];
 
   /** @param clock Pass the system clock to wait for tasks or upgrades: the app runs them in real time. */
-  constructor(clock?: Clock) {
-    this.service = new MapService(undefined, clock);
+  constructor(clock?: Clock, ids?: readonly string[]) {
+    this.service = new MapService(ids, clock);
     this.admin = this.service.use(new ShardAdmin(this.#connection()));
   }
 

@@ -1,0 +1,113 @@
+import type { RestoreSource } from '@lolraft/raft-core';
+import { expect } from 'chai';
+import { before, describe, it } from 'mocha';
+import { hostShardedApp } from '../../src/declared/index.js';
+import { ShardAdmin, type ShardMap, saveBackup } from '../../src/index.js';
+import { rejection, sharded1 } from '../declared/support/bank.js';
+import { type MapApp, mapApp, mapCodec } from '../support/map-app.js';
+import { save } from '../support/save.js';
+import { MapService } from '../support/service.js';
+
+const HOSTS = ['h1', 'h2', 'h3'];
+const LARGE = 'x'.repeat(500_000);
+/** Three shards of 6 MB: too much to be joined. */
+const KEYS = Array.from('amt').flatMap((first) => Array.from({ length: 12 }, (_, i) => `${first}${i}`));
+
+function isRestored({ epoch, isRestoring, moves }: ShardMap): boolean {
+  return epoch > 0 && isRestoring === undefined && moves.length === 0;
+}
+
+describe('a large backup of shards', function () {
+  this.timeout(120_000);
+  let restore: RestoreSource;
+
+  before('take the backup while keys move', async () => {
+    await using service = await new MapService(['h1']).start();
+    await using admin = new ShardAdmin(service.connection());
+    for (const key of KEYS) await service.write({ op: 'put', key, value: key + LARGE });
+    for (const key of 'mt') await admin.split(key);
+    restore = await save(service.client, () => admin.split('a5'));
+  });
+
+  async function expectAllKeys(service: MapService): Promise<ShardMap> {
+    const map = await service.untilMap('it is restored', isRestored);
+    for (const key of KEYS) expect((await service.get(key)) === key + LARGE, key).to.equal(true);
+    return map;
+  }
+
+  /** Begins a restore in which the shard from `m` on cannot leave the backup until `resume`. */
+  async function startStalled(service: MapService): Promise<{ readonly resume: () => void }> {
+    let isStalled = true;
+    const app = (group: string): MapApp => {
+      const made = mapApp();
+      const install: MapApp['install'] = async (snapshot) => {
+        await made.install(snapshot);
+        // Before there is a map, the hosts only verify the backup.
+        const hasMap = service.running.some(({ directory }) => directory.known.moves.length > 0);
+        if (isStalled && hasMap && group === 'restore' && made.state.has('m0')) throw new Error('the test holds it');
+      };
+      return { ...made, install };
+    };
+    await service.start(HOSTS, { app, restore });
+    await service.until(() => service.errors.some((line) => line.includes('the test holds it')), 'a load fails');
+    return { resume: () => void (isStalled = false) };
+  }
+
+  it('is restored with its boundaries, and no app has more than one shard', async () => {
+    const apps: MapApp[] = [];
+    const app = (): MapApp => apps[apps.push(mapApp()) - 1] as MapApp;
+    await using service = await new MapService().start(HOSTS, { app, restore, replicas: 1 });
+    const { shards, groups } = await expectAllKeys(service);
+    expect(shards.map(({ from }) => from)).to.deep.equal(['', 'm', 't']);
+    expect(shards.flatMap(({ group }) => groups[group]?.hosts)).to.have.members(HOSTS);
+    expect(Math.max(...apps.map(({ state }) => state.size))).to.equal(12);
+  });
+
+  it('serves, moves and saves no key that is still in the backup', async () => {
+    await using service = new MapService();
+    await using admin = new ShardAdmin(service.connection());
+    const { resume } = await startStalled(service);
+    const { moves } = await service.client.map();
+    expect(await service.get('a0')).to.include('a0');
+    const main = service.running[0]?.host.group('main');
+    const read = main?.read(mapCodec.query.encode({ key: 't0' })) ?? Promise.resolve();
+    expect((await rejection(read)).appCode).to.equal('SHARD_NOT_HERE');
+    expect((await admin.health()).unserved.map(({ from }) => from)).to.deep.equal(['m']);
+    const saving = async (): Promise<void> => {
+      for await (const _ of saveBackup(service.client, { timeout: 60_000, signal: AbortSignal.timeout(2_000) }));
+    };
+    expect((await rejection(saving())).code).to.equal('ABORTED');
+    const { directory } = service.node('h1');
+    const move = directory.change({ type: 'move', range: { from: 'u' }, to: HOSTS });
+    expect((await rejection(move)).message).to.include('restores a backup');
+    await directory.change({ type: 'step', move: moves[0]?.id ?? 0, phase: 'cancel' });
+    resume();
+    await expectAllKeys(service);
+  });
+
+  it('continues from the snapshots of the first group after all hosts have stopped, without the file', async () => {
+    await using service = new MapService();
+    const { resume } = await startStalled(service);
+    for (const { host } of service.running) await host.group('main').takeSnapshot();
+    for (const id of HOSTS) await service.stop(id);
+    resume();
+    await service.start(HOSTS);
+    await expectAllKeys(service);
+  });
+
+  it('continues without the host that has led the first group', async () => {
+    await using service = new MapService();
+    const { resume } = await startStalled(service);
+    await service.stop(await service.client.inGroup('main', async (client) => (await client.status()).leader ?? ''));
+    resume();
+    await expectAllKeys(service);
+  });
+
+  it('is refused by another app before anything is stored', async () => {
+    await using service = new MapService();
+    const other = service.start(['h1'], { restore, app: hostShardedApp(sharded1) });
+    expect((await rejection(other)).message).to.include('this app cannot read the keys from ""');
+    await service.start(HOSTS, { restore });
+    await expectAllKeys(service);
+  });
+});
