@@ -26,7 +26,7 @@ import type { MoveStatus } from '../group/orders.js';
 import { encodeShardQuery } from '../group/orders.js';
 import { ShardApp } from '../group/shard-app.js';
 import { warnings } from '../group/warnings.js';
-import type { Key } from '../keys/key-range.js';
+import { holdsKey, type Key } from '../keys/key-range.js';
 import { settledGroups, type ShardMonitor, SurveyMonitor } from '../monitor/shard-monitor.js';
 import { shardStatusSource, type ShardStatusOptions } from '../monitor/status-source.js';
 import { NO_HOSTS_KNOWN, statusWithoutMap } from '../monitor/status-without-map.js';
@@ -250,9 +250,13 @@ export class ShardRuntime implements AsyncDisposable {
     // This host may not have the restored state yet.
     await host.group(first).read(encodeShardQuery({ type: 'standing' }));
     const needed = neededSplits?.(first) ?? [];
+    // A needed split is at the first key of a saved shard, so that shard's boundary would only add an empty one.
+    const boundaries = (this.#apps.get(first)?.boundaries ?? []).filter((from, i, all) =>
+      needed.every((key) => !holdsKey({ from, to: all[i + 1] }, key)),
+    );
     // The first group and the directory count towards the limit, and the boundaries of a backup are optional.
     const capacity = Math.max(0, MAX_GROUPS - 2 - wanted.length - needed.length);
-    const added = [...needed, ...(this.#apps.get(first)?.boundaries.slice(0, capacity) ?? [])];
+    const added = [...needed, ...boundaries.slice(0, capacity)];
     return added.length === 0 ? wanted : [...new Set([...wanted, ...added])].sort();
   }
 
