@@ -235,7 +235,7 @@ export const SHARDING: readonly Mutant[] = [
     'a-snapshot-forgets-what-a-group-serves',
     'no key is served by two groups',
     'group/shard-app',
-    'this.#ownership = new RangeOwnership(holdings ?? this.#initialOwnership);',
+    'this.#ownership = new RangeOwnership(shard?.holdings ?? this.#initialOwnership);',
     'this.#ownership = new RangeOwnership(this.#initialOwnership);',
   ),
   sharding(
@@ -319,7 +319,7 @@ export const SHARDING: readonly Mutant[] = [
     'a-forced-group-serves-its-claims',
     'each key is served by one group',
     'group/range-ownership',
-    '!this.#isForced && this.#held.covers(range)',
+    '!this.#servesNothing && this.#held.covers(range)',
     'this.#held.covers(range)',
   ),
   sharding(
