@@ -13,7 +13,6 @@ import {
   type Entry,
   isExtended,
   isMessage,
-  DERIVED_IDS_SINCE,
   KEY_CLOCK_SINCE,
   UNCHECKED,
   WRITES,
@@ -195,7 +194,7 @@ export class ShardReplica {
     const { manifest, sequence, keyClock } = readPieceHeader(bytes);
     // Overdue timers must give their effects the keys that they had, as after `commandAfterRestore`.
     if (this.#options.workers.isRestoring)
-      this.replica.entries.raise.require('a restore', { ignoresAbsent: true }, DERIVED_IDS_SINCE);
+      this.replica.entries.raise.require('a restore', { version: DERIVED_IDS_SINCE, waitsForAbsent: false });
     // An absent member must not hold up a move. It needs this build anyway, to run an app with such keys.
     if (keyClock !== undefined)
       this.replica.entries.raise.require('a move with idempotency keys', {
