@@ -30,6 +30,8 @@ describe('the cluster version of kvs', function () {
 
   it('waits for a member that is down, also at the first lease', async () => {
     await using cluster = await Cluster.start(3, { absent: 'n3' });
+    // Until then, the grant would wait for the member to start.
+    await cluster.clock.advance(31_000);
     const grant = cluster.client('n1', 'n2').leases.grant(60_000);
     expect(await cluster.fails(grant)).to.include({ code: 'CLUSTER_VERSION' });
     expect(await versionOf(cluster)).to.equal(1);

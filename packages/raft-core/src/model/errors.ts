@@ -506,7 +506,7 @@ export class UnknownEntryError extends RaftError {
 /** The app threw from `apply` or `install`: its group has stopped on this node at `index`. */
 export class AppFailedError extends RaftError {
   readonly index: number;
-  /** @param checksum That of the entry, for `raftctl log skip`. The node adds it if `apply` has thrown. */
+  /** @param checksum That of the entry, by which an operator can skip it. The node adds it if `apply` has thrown. */
   constructor(index: number, cause: unknown, checksum?: number) {
     super('APP_FAILED', `the app failed at ${entryName(index, checksum)}: ${errorMessage(cause)}`, {
       outcome: 'unknown',

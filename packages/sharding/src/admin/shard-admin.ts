@@ -33,6 +33,7 @@ const RECOVERY_OPTIONS = {
  * be repeated if the wait was interrupted. A sharded service has these values of `appCode`.
  *
  * - `SHARD_CHANGE_REFUSED`: The change does not fit the shard map. The message says why.
+ * - `SHARD_NOT_LOADED`: A host cannot load a shard of the backup that it restores. It retries: read its log.
  * - `SHARD_BUSY`: The group takes part in another move or change of members. Retry after it.
  * - `SHARD_MAP_CHANGED`: The change expected another epoch. Read the map again.
  * - `SHARD_MOVE_CANCELLED`: The move was cancelled while the call waited for it.

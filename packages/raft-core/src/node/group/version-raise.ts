@@ -1,5 +1,5 @@
 // The one way in which a leader raises its cluster version by itself. An app states a `VersionWish`, and when it has
-// that wish. docs/reference/versions.md lists the wishes. These rules hold for all of them:
+// that wish. These rules hold for all wishes:
 //
 // 1. A raise goes to the highest wanted version that all connected members support.
 // 2. If the wish waits for absent members, there is no raise while one is absent, because its build is unknown.
