@@ -6,11 +6,11 @@ import { DIRECTORY } from '../node/stored-shards.js';
 const MAX_GROUP_NAME = 45;
 
 /** @throws {InvalidArgumentError} unless the calls for groups may create, join, leave and remove this one. */
-export function checkGroupName(name: string): GroupId {
+export function checkGroupName(name: unknown): GroupId {
   if (typeof name !== 'string' || name.length > MAX_GROUP_NAME || !/^[A-Za-z0-9][\w-]*$/.test(name))
     throw new InvalidArgumentError(
-      `the name ${JSON.stringify(String(name).slice(0, 2 * MAX_GROUP_NAME))} is not valid for a group: expected 1 to ` +
-        `${MAX_GROUP_NAME} letters, digits, - or _, of which the first is a letter or digit`,
+      `the name ${JSON.stringify(String(name).slice(0, 2 * MAX_GROUP_NAME))} is not valid for a group: expected ` +
+        `1 to ${MAX_GROUP_NAME} letters, digits, - or _, of which the first is a letter or digit`,
     );
   const id = groupId(name);
   refuseStoredName('group', id);
