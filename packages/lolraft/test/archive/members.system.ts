@@ -46,7 +46,7 @@ describe('the folder of an archive', function () {
     const options = { ...cluster.options('n1'), cluster: 'slow', backup: cluster.backup, app };
     {
       await using first = await start(options);
-      await first.raft.write(Uint8Array.of(1));
+      await first.write(Uint8Array.of(1));
       await until(async () => (await cluster.backups()).length > 0, 'the first backup');
     }
     rmSync(options.folder, { recursive: true });
