@@ -16,6 +16,7 @@ import {
   scanResource,
   versionOfResource,
 } from '../snapshots/format/resource.js';
+import { warnOfUnknownOptions } from '../../model/unknown-options.js';
 import { storePieces } from '../snapshots/stored.js';
 
 /** Opens the bytes of a snapshot from `RaftGroup.readSnapshot`. Called once for each pass over them. */
@@ -110,6 +111,7 @@ export async function importSnapshot(
   source: RestoreSource,
   options: ResourceOptions = {},
 ): Promise<SnapshotRecord> {
+  warnOfUnknownOptions('importSnapshot', options, { allowsCheckpoint: true });
   const { header, sessions, state, close } = await scanResource(source(), options);
   try {
     const { index, term, time, checkpoint } = header;
