@@ -1,3 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { MemorySnapshots } from '@lolraft/memory-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { existsSync } from 'node:fs';
 import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
@@ -72,5 +75,40 @@ describe('the groups of a cluster', () => {
     expect((await calls[0])?.code).to.equal('ABORTED');
     await n1.close();
     expect((await Promise.all(calls.slice(1))).map(({ code }) => code)).to.deep.equal(['CLOSED', 'CLOSED']);
+  });
+
+  it('report an unknown outcome if the node closes during a removal', async () => {
+    let release: (() => void) | undefined;
+    let isHeld = false;
+    class HeldSnapshots extends MemorySnapshots {
+      override async *list(...args: Parameters<MemorySnapshots['list']>) {
+        if (isHeld && args[0].group === 'anna') await new Promise<void>((resolve) => (release = resolve));
+        yield* super.list(...args);
+      }
+
+      override async close() {
+        await super.close();
+        release?.();
+      }
+    }
+    const node = await cluster.start('n1', { storage: 'memory', snapshots: new HeldSnapshots() });
+    await node.createGroup('anna');
+    isHeld = true;
+    const removal = failure(node.removeGroup('anna'));
+    await until(() => release !== undefined, 'the removal lists the snapshots');
+    await node.close();
+    expect(await removal).to.include({ code: 'CLOSED', outcome: 'unknown' });
+  });
+
+  it('are all created without a timeout of their own, although their queue outlasts the default', async () => {
+    await cluster.startThree();
+    const n1 = await cluster.restart('n1', { timeout: undefined as never });
+    await n1.createGroup('first');
+    // A slow network: 16 creations at a time take two round trips, so 80 take 15 seconds.
+    const call = n1.client.call.bind(n1.client);
+    n1.client.call = (...args) => sleep(1_500).then(() => call(...args));
+    const names = Array.from({ length: 80 }, (_, i) => `g${i}`);
+    const created = await Promise.all(names.map((name) => n1.createGroup(name, { members: ['n1'] })));
+    expect(created).to.deep.equal(names.map(() => true));
   });
 });
