@@ -88,7 +88,7 @@ export class ReplicaCreator {
       if (incomplete !== undefined) return { reason: incomplete };
       // A node that has joined meanwhile may have copied the reservations before this one.
       if (mainMembership(host).index !== main.index) return { reason: 'the members of main have changed' };
-      // The user's code may hang, and must not keep a turn.
+      // The user's code may hang, and must not keep other groups from their surveys.
       release();
       const source = restore === undefined ? undefined : await this.#deps.openBackup(id, restore, signal);
       return await this.#create(id, request, bootstrapOptions(record, source), signal);

@@ -27,8 +27,8 @@ import type { Replicas } from './replicas.js';
 import { ReservationFetcher } from './reservation-fetcher.js';
 import type { Reservations } from './reservations.js';
 import { groupsService } from './service.js';
-import { type ReportDeps } from './report.js';
-import { type Survey } from './survey.js';
+import type { ReportDeps } from './report.js';
+import type { Survey } from './survey.js';
 
 /** Default timeouts in milliseconds, as those of a client's calls and of its membership changes. */
 const CREATE_TIMEOUT = 10_000;
@@ -301,7 +301,7 @@ export class Groups {
     } catch (error) {
       if (error instanceof AbortedError && this.#closing.signal.aborted)
         throw new ClosedError('the node', error.outcome);
-      // A store that closes under a call knows nothing of the steps before.
+      // The error of a closed snapshot store says `not_applied`, although earlier steps of the call may have effects.
       if (error instanceof ClosedError && this.#closing.signal.aborted) throw new ClosedError('the node', 'unknown');
       throw error;
     } finally {
