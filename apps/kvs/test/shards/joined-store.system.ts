@@ -2,13 +2,12 @@ import { MAX_GUARDS } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { tmpdir } from 'node:os';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { KVS_BACKUP } from '../../src/node-app.js';
 import { decodeState } from '../../src/machine/snapshot/decode-state.js';
 import { JoinedStore } from '../../src/shards/backup/joined-store.js';
 import { Store } from '../../src/machine/state/store.js';
 import { execute } from '../../src/machine/state/machine.js';
+import { usedMemory } from '../support/memory.js';
 import { put } from '../support/requests.js';
 import { stateBytes, storeAfter } from '../support/states.js';
 import { USER_SETUP } from '../users/support.js';
@@ -20,17 +19,6 @@ const piecesOf = (store: Store): AsyncIterable<Uint8Array> => streamed([stateByt
 
 async function* streamed(pieces: Iterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
   yield* pieces;
-}
-
-/** Bytes that are in use, on the heap and in buffers. */
-function usedMemory(): number {
-  setFlagsFromString('--expose-gc');
-  const collect = runInNewContext('gc') as () => void;
-  // The second collection waits until the buffers of the first are freed.
-  collect();
-  collect();
-  const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
 }
 
 describe('a store merged from shards', () => {

@@ -3,24 +3,20 @@ import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/machine/app.js';
 import { decodeState } from '../../src/machine/snapshot/decode-state.js';
 import { execute } from '../../src/machine/state/machine.js';
+import { usedMemory } from '../support/memory.js';
 import { put } from '../support/requests.js';
 import { inPieces, largeStore, stateBytes } from '../support/states.js';
 
-/** The memory of one view, averaged over 1,000. It is the minimum of several runs: unoptimized code makes garbage. */
-function bytesOfView(view: () => unknown): number {
-  return Math.min(...Array.from({ length: 5 }, () => bytesOfViews(view)));
-}
+/** The size of the heap varies by about 250 kB between collections, which is 1% of so many views. */
+const VIEWS = 12_000;
 
-function bytesOfViews(view: () => unknown): number {
-  const used = (): number => {
-    const { heapUsed, arrayBuffers } = process.memoryUsage();
-    return heapUsed + arrayBuffers;
-  };
+/** The memory that one view retains. */
+function bytesOfView(view: () => unknown): number {
   const views: unknown[] = [view()];
-  const before = used();
-  for (let i = 0; i < 1_000; i++) views.push(view());
-  const bytes = (used() - before) / 1_000;
-  expect(views).to.have.lengthOf(1_001);
+  const before = usedMemory();
+  for (let i = 0; i < VIEWS; i++) views.push(view());
+  const bytes = (usedMemory() - before) / VIEWS;
+  expect(views).to.have.lengthOf(VIEWS + 1);
   return bytes;
 }
 
