@@ -114,6 +114,17 @@ export const KVS_BACKUP: AppBackup = {
   },
 };
 
+/** For a new store that begins with this many shards. The result of `restored` is the input of `ShardRuntime`. */
+function shardedBackup(shards: number): AppBackup {
+  return {
+    ...KVS_BACKUP,
+    async *restored(state, reopen, splitKeys) {
+      const { restoredShards } = await import('./shards/backup/restored-shards.js');
+      yield* restoredShards({ state, reopen, splitKeys }, shards);
+    },
+  };
+}
+
 /** The HTTP API is opt-in: a client that may read health and metrics is not always allowed to read the data. */
 function httpApiOf(input: RawSettings): boolean {
   const isWanted = choice(input, 'httpApi', 'false', ['true', 'false']) === 'true';
@@ -285,16 +296,21 @@ export const KVS: NodeApp<KvsSettings> = {
   portFiles: ({ certFile, keyFile, trustedCaFile }) => ({ certFile, keyFile, trustedCaFile }),
   backup: KVS_BACKUP,
   async backupToRestore({ longRevisions, shards }, search, warn) {
-    const { hasLongRevisions, withLongRevisions } = await import('./service/long-revisions.js');
     // Shards get long revisions in any case.
-    const isLong = shards === undefined && (longRevisions === true || (await hasLongRevisions(search, warn)));
+    if (shards !== undefined) {
+      const { forFirstGroup } = await import('./shards/sharded-node.js');
+      return { ...shardedBackup(shards), forFirstGroup };
+    }
+    const { hasLongRevisions, withLongRevisions } = await import('./service/long-revisions.js');
+    const isLong = longRevisions === true || (await hasLongRevisions(search, warn));
     return isLong ? withLongRevisions(KVS_BACKUP) : KVS_BACKUP;
   },
   async compose(settings) {
-    if (settings.shards !== undefined) {
+    const { shards } = settings;
+    if (shards !== undefined) {
       const { composeSharded } = await import('./shards/sharded-node.js');
-      return composeSharded({ ...settings, shards: settings.shards }, (warn) =>
-        restoreSource(settings, KVS_BACKUP, warn, true),
+      return composeSharded({ ...settings, shards }, (warn) =>
+        restoreSource(settings, shardedBackup(shards), warn, true),
       );
     }
     const { maxValueBytes, quotaBytes, historyTime, longRevisions, groups } = settings;

@@ -195,6 +195,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'apps/raftctl': [OPERATING_CHANGES, { project: 'apps/raftctl', only: /^offline\b/ }],
   'apps/kvs': [
+    {
+      project: 'apps/kvs',
+      only: /^shards\/restored-shards\b/,
+      sources: /\/(restored-shards|shard-plan|sharded-app)\./,
+    },
     { project: 'apps/kvs', only: /^etcd\/methods\/lease-relay\b/, sources: /\/lease-relay/ },
     {
       project: 'apps/kvs',

@@ -1,6 +1,6 @@
 // The part of a restore in rule 4 of `machine/state/new-revisions.ts`.
 import type { AppBackup, NodeApp } from '@lolraft/cli/serve';
-import { readRevision } from '../machine/snapshot/decode-state.js';
+import { readHead } from '../machine/snapshot/decode-state.js';
 import { restoredState } from '../machine/snapshot/restored-state.js';
 import { LONG_REVISIONS } from '../machine/state/new-revisions.js';
 
@@ -11,7 +11,7 @@ type SearchArchives = Parameters<NonNullable<NodeApp['backupToRestore']>>[1];
  * command, which is applied before anything is archived. So each of its backups shows them, and its log adds nothing.
  */
 export async function hasLongRevisions(search: SearchArchives, warn: (text: string) => void): Promise<boolean> {
-  const { found, unread } = await search(async (state) => (await readRevision(state)) >= LONG_REVISIONS);
+  const { found, unread } = await search(async (state) => (await readHead(state)).revision >= LONG_REVISIONS);
   if (found !== undefined) warn(`new revisions have 16 digits, because ${found} has reached 10^14`);
   else if (unread.length > 0)
     warn(

@@ -5,7 +5,7 @@ import type { Store } from '../machine/state/store.js';
 const LETTERS = '0123456789abcdefghijklmnopqrstuvwxyz';
 const DIGITS = 3;
 /** Longest key at which a shard may begin, in characters. */
-const MAX_BOUNDARY = 256;
+export const MAX_BOUNDARY = 256;
 /** With fewer keys per shard, the existing keys do not predict the distribution of future keys. */
 const MIN_KEYS_PER_SHARD = 16;
 

@@ -44,6 +44,8 @@ export interface ShardServiceDeps {
   readonly onError: (what: string, error: unknown) => void;
   /** Maximum age of a shard's history, in milliseconds. Undefined: only its size is limited. */
   readonly historyTime?: number | undefined;
+  /** Whether shards of a backup are still missing. The owners of leases come last, so no sweep would succeed. */
+  readonly isRestoring?: () => boolean;
 }
 
 /**
@@ -138,7 +140,7 @@ export class ShardService {
   start(group: ServedGroup, app: ShardedKvsApp): void {
     this.stop(group.id);
     const clock = this.#clock;
-    const { client, query, onError, historyTime } = this.#deps;
+    const { client, query, onError, historyTime, isRestoring } = this.#deps;
     const leadership = new Leadership(group, query, clock);
     const deps = { group, app, clock, leadership };
     const isFirst = group.id === DEFAULT_GROUP;
@@ -146,7 +148,7 @@ export class ShardService {
     const { leases } = services;
     const sweeper = new LeaseSweeper({
       store: () => app.store,
-      isActive: () => app.isDivided && leadership.term !== undefined,
+      isActive: () => app.isDivided && leadership.term !== undefined && isRestoring?.() !== true,
       hasStopped: () => group.failure !== undefined,
       onError: (error) => onError(`the ended leases of group ${group.id}`, error),
       feed: this.#feed,

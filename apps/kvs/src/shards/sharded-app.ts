@@ -1,6 +1,6 @@
 import { complete, WorkBudget } from '@lolraft/app/parts';
 import { type Command, keysOf, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
-import type { ValidationInfo } from '@lolraft/raft-core';
+import { invariant, type ValidationInfo } from '@lolraft/raft-core';
 import {
   ALL_KEYS,
   endsAfter,
@@ -17,7 +17,7 @@ import {
 } from '@lolraft/sharding';
 import { KvsApp, type KvsAppOptions } from '../machine/app.js';
 import { type Bounds, keyBytes } from '../machine/tree/keys.js';
-import { readNewRevisions } from '../machine/state/new-revisions.js';
+import { firstNewRevision, readNewRevisions } from '../machine/state/new-revisions.js';
 import { readCommand, readQuery } from '../machine/users/requests.js';
 import type { ShardCoverage } from '../service/watch/coverage.js';
 import { type DecodedKeys, decodeKeys, encodeKeys, selectKeys } from './moved-keys.js';
@@ -39,6 +39,10 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
   #serving: Serving = { held: [], stays: [], settled: 0 };
   #isInstalling = false;
   #hasWideBoundary = false;
+  /** The revision of the backup, if this app holds one of its shards for a restore. */
+  #backupRevision: number | undefined;
+  /** @internal A lease runs out once its shard serves, but its client may wait for the end of the restore. */
+  readonly restoredLast: KeyRange = { from: '', to: leaseRoutingKey(Number.MAX_SAFE_INTEGER + 1) };
 
   constructor({ onServing, knowsMap = () => true, ...options }: ShardedKvsAppOptions) {
     // See rule 5 in `new-revisions.ts`.
@@ -137,6 +141,14 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
   importCommon(bytes: Uint8Array): void {
     addGuards(this.store, bytes);
     this.changed();
+  }
+
+  /** @internal The first group has no keys, so its revision is the number of `commandAfterRestore`. */
+  afterRestore(first: ShardableApp): void {
+    invariant(first instanceof ShardedKvsApp, 'the first group of a store runs another app');
+    this.#backupRevision ??= this.store.revision;
+    const revision = firstNewRevision(this.#backupRevision, first.store.revision);
+    if (revision > this.store.revision) complete(this.store.advanceTo(revision, new WorkBudget()));
   }
 
   /** Without the history, which does not move with the keys. */

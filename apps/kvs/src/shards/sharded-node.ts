@@ -17,6 +17,8 @@ import {
   backupService,
   SHARD_TIMEOUT,
   FailureReporter,
+  joinShards,
+  NO_GROUP,
   PROBE_QUERY,
   shardComposition,
   tlsOnly,
@@ -86,6 +88,16 @@ class BytesByShard {
   }
 }
 
+/** Holds a shard of a backup during a restore. It has no files, and counts for no quota. */
+function temporaryApp(): ShardedKvsApp {
+  return new ShardedKvsApp({ onWarning: () => undefined, onServing: () => undefined });
+}
+
+/** What `ShardRuntime` makes of a restored store. A node needs it before that runs, to derive the cluster id. */
+export function forFirstGroup(restored: RestoreSource): RestoreSource {
+  return joinShards(restored, temporaryApp);
+}
+
 /**
  * Composes a node of a sharded store. Each shard is a key range in a Raft group, with the state of an unsharded store.
  *
@@ -144,8 +156,10 @@ export function composeSharded(
     quotaUse,
     onError: (what, error) => failures.add(what, error),
     historyTime,
+    isRestoring: () => runtime.directory?.recent.isRestoring === true,
   });
   const newApp = (group: string): ShardedKvsApp => {
+    if (group === NO_GROUP) return temporaryApp();
     const sight: CoverageLookup = (range, position) => app.watchCoverage(range, position);
     const watchHooks = watches.addShard(groupId(group), () => app.store, { coverage: sight, probe: PROBE_QUERY });
     const app: ShardedKvsApp = new ShardedKvsApp({
@@ -194,7 +208,7 @@ export function composeSharded(
     conversionObstacle: () => (apps.get(DEFAULT_GROUP)?.store.users.areEnabled === true ? USERS_ENABLED : undefined),
     cuts: async (host) => {
       const store = await firstStore(host);
-      return store === undefined ? [] : initialSplitKeys(store, shards);
+      return store === undefined ? [] : initialSplitKeys(store, Math.max(1, shards - runtime.restoredSplits));
     },
     restore,
     log: warn,

@@ -1,6 +1,6 @@
 import type { Connection } from '../client/connection.js';
 import type { ReplayApp } from '@lolraft/node/internal';
-import type { SnapshotPart } from '@lolraft/raft-core';
+import type { RestoreSource, SnapshotPart } from '@lolraft/raft-core';
 
 /** A summary of a state's contents, such as `{ keys: 3 }`. */
 export type StateCounts = Readonly<Record<string, number>>;
@@ -18,11 +18,15 @@ export interface AppBackup {
    * Makes the first state of a new cluster from that of a backup, if the two differ. The result must depend on the
    * backup alone, because each of the first members makes it for itself.
    * `reopen` reads the state once more, so that it need not be kept in memory. It is absent for an imported file.
+   * `splitKeys` are the keys at which shards began, if the state was joined from them.
    */
   readonly restored?: (
     state: AsyncIterable<Uint8Array>,
     reopen?: () => AsyncIterable<Uint8Array>,
+    splitKeys?: readonly string[],
   ) => AsyncIterable<Uint8Array>;
+  /** @internal Turns the restored snapshot into that of the first group, for an app with shards. */
+  readonly forFirstGroup?: (restored: RestoreSource) => RestoreSource;
   /**
    * Reads a backup of another product. It is called for a regular file that is no snapshot of lol. The state must
    * depend on the file alone, and goes through `restored` like any other.

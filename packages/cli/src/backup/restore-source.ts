@@ -60,12 +60,22 @@ function sourceOf(file: string, { backup, restoreIndex, hasShards, warn }: Sourc
   }
   const restored = backup?.restored;
   const state =
-    restored && ((taken: AsyncIterable<Uint8Array>) => restored(taken, isImported ? undefined : () => stateIn(file)));
+    restored &&
+    async function* (taken: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+      yield* isImported ? restored(taken) : restored(taken, () => stateIn(file), await splitKeysIn(file));
+    };
   const change = {
     index: (snapshotIndex: number) => restoreIndex ?? snapshotIndex + RESTORE_GAP,
     ...(state === undefined ? undefined : { state }),
   };
-  return () => changeSnapshot(snapshotIn(file), change);
+  const source: RestoreSource = () => changeSnapshot(snapshotIn(file), change);
+  return backup?.forFirstGroup?.(source) ?? source;
+}
+
+async function splitKeysIn(file: string): Promise<readonly string[] | undefined> {
+  const { header, close } = await openResource(readFile(file));
+  await close();
+  return header.splitKeys;
 }
 
 async function* stateIn(file: string): AsyncGenerator<Uint8Array, void, undefined> {

@@ -45,6 +45,9 @@ export interface DurableState {
   /** @internal Whether queries may run during the present `apply`, because it has changed nothing that they see. */
   readonly isReadable?: () => boolean;
 
+  /** @internal Whether the files lack a part of the present state. The node takes snapshots meanwhile. */
+  readonly isSuspended?: () => boolean;
+
   /** For an app that changes its files in place, so that they can be ahead of the checkpoint. */
   readonly applied?: AppliedState;
 

@@ -16,6 +16,13 @@ export type HoldEffects = (released: Promise<void>) => HeldGroup[];
 export interface JoinableApp extends ShardableApp {
   /** Replaces `importKeys` while the shards of a backup are joined. */
   readonly joinKeys?: (bytes: Uint8Array) => void;
+  /**
+   * Gives a staged shard the effect that `commandAfterRestore` has had on the app of the first group. It is called
+   * before each export, so it must be idempotent.
+   */
+  afterRestore?(first: ShardableApp): void;
+  /** The staged shards with keys in this range are restored after all others. */
+  readonly restoredLast?: KeyRange;
 }
 
 /** The factory of an app, with what declared apps add for backups. */

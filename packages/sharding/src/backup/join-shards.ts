@@ -14,13 +14,21 @@ import { ALL_KEYS, type Key, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import type { AppWithHooks, JoinableApp } from './app-hooks.js';
 import { BackupReader, type Position, type SavedShard } from './backup-format.js';
-import { type BackupOutline, canStage, NO_GROUP, outlineOf, stageBackup, withShard } from './staged-backup.js';
+import {
+  type BackupOutline,
+  canStage,
+  inRestoreOrder,
+  NO_GROUP,
+  outlineOf,
+  stageBackup,
+  withShard,
+} from './staged-backup.js';
 
 /**
  * Bytes up to which the shards of a backup are joined in memory, so that all keys are served at once. It is a constant,
  * because all hosts must compute the same snapshot.
  */
-const MAX_JOINED_BYTES = 16 * 1024 * 1024;
+export const MAX_JOINED_BYTES = 16 * 1024 * 1024;
 const PIECE_BYTES = 256 * 1024;
 
 /**
@@ -104,7 +112,7 @@ async function firstSnapshot(
   const boundaries = shards.slice(1).map(({ range }) => range.from);
   const isLarge = shards.reduce((sum, { size }) => sum + size, 0) > MAX_JOINED_BYTES;
   if (isLarge && boundaries.length > 0 && canStage(first))
-    return stageBackup(shardsIn(source), shards, first.snapshot(), newApp);
+    return stageBackup(shardsIn(source), inRestoreOrder(shards, first), first.snapshot(), newApp);
   for await (const shard of shardsIn(source)) {
     const context = { index, time, exportTime: shard.snapshot.time };
     await withShard(shard, newApp, (part) => copyKeys(part, first, shard.range, context));

@@ -8,8 +8,9 @@
  *    has all its data, each key is in one group, and any coordinator can continue. See `moves/restore-shards.ts`.
  * 4. A replica that is asked for a piece loads that one shard into a temporary app, and drops it after the move.
  * 5. A shard stays staged until its move is swept. So a cancelled move begins again.
- * 6. Until the last shard has left, each snapshot of the group contains the backup again.
+ * 6. Until the last shard has left, each snapshot of the group contains the backup again, and it takes no checkpoint.
  * 7. Timers, effects and cron jobs wait while the map says `isRestoring`, because they may call other shards.
+ * 8. Only the first group applies the app's `commandAfterRestore`. Its effect reaches each shard by `afterRestore`.
  */
 import {
   AppError,
@@ -24,14 +25,14 @@ import {
 import { errorMessage, RESTORE_LABEL } from '@lolraft/raft-core/internal';
 import type { StagedShard } from '../group/orders.js';
 import { openShardState, stagedSnapshot } from '../group/shard-snapshot.js';
-import type { ShardableApp } from '../group/shardable-app.js';
-import { ALL_KEYS, type Key } from '../keys/key-range.js';
+import { ALL_KEYS, commonRange, type Key } from '../keys/key-range.js';
+import type { JoinableApp } from './app-hooks.js';
 import { BACKUP_HEAD, BackupReader, encodeShard, type Position, type SavedShard } from './backup-format.js';
 
 /** The group name that the factory gets for temporary apps that belong to no group. */
 export const NO_GROUP = 'restore';
 
-type NewApp = (group: string) => ShardableApp;
+type NewApp = (group: string) => JoinableApp;
 
 /** What a backup has, without the data. */
 export interface BackupOutline {
@@ -51,10 +52,18 @@ export async function outlineOf(saved: AsyncIterable<SavedShard>, header: Positi
   return { shards, position: { index: index + RESTORE_GAP, term, time: header.time } };
 }
 
-/** A checkpoint would lack the backup, and a command after the restore would not reach the shards. */
-export function canStage(app: ShardableApp): boolean {
+/** Whether the app can follow rule 8. The temporary apps of one with files would share them. */
+export function canStage(app: JoinableApp): boolean {
   if (app.durableState !== undefined) return false;
+  if (app.afterRestore !== undefined) return true;
   return app.commandAfterRestore === undefined || app.commandAfterRestore().isVersionOnly === true;
+}
+
+/** The order in which the shards leave the backup. */
+export function inRestoreOrder(shards: readonly StagedShard[], { restoredLast }: JoinableApp): StagedShard[] {
+  const isLast = ({ range }: StagedShard): boolean =>
+    restoredLast !== undefined && commonRange(range, restoredLast) !== undefined;
+  return [...shards.filter((shard) => !isLast(shard)), ...shards.filter(isLast)];
 }
 
 /**
@@ -81,7 +90,7 @@ export function stageBackup(
 export async function withShard<T>(
   { range, snapshot }: SavedShard,
   newApp: NewApp,
-  use: (app: ShardableApp) => T,
+  use: (app: JoinableApp) => T,
 ): Promise<T> {
   try {
     const app = newApp(NO_GROUP);
@@ -105,7 +114,7 @@ export interface StagedBackupDeps {
 
 /** A shard in a temporary app, and the log time at which it was saved. */
 interface LoadedShard {
-  readonly app: ShardableApp;
+  readonly app: JoinableApp;
   readonly time: number;
 }
 
@@ -120,7 +129,7 @@ interface Load {
 export class StagedBackup {
   readonly #deps: StagedBackupDeps;
   #load: Load | undefined;
-  /** Shards leave in the order of keys, so one pass over the snapshot serves them all. */
+  /** Shards leave in the order of keys, so one pass over the snapshot serves all but those of `restoredLast`. */
   #cursor: { readonly shards: AsyncGenerator<SavedShard, void>; last?: Key } | undefined;
   /** The end of all work with the cursor. It never rejects. */
   #queue: Promise<void> = Promise.resolve();

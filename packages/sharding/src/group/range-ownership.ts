@@ -62,7 +62,7 @@ export interface StoredOwnership {
   /** See the order `halt`. */
   readonly isForced?: true | undefined;
   readonly recovery?: RecoveryRecord | undefined;
-  /** @internal In the order of keys. Absent: none. */
+  /** @internal In the order in which they leave. Absent: none. */
   readonly staged?: readonly StagedShard[] | undefined;
 }
 

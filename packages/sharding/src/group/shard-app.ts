@@ -115,6 +115,8 @@ export class ShardApp implements RaftApp {
   #withOwnership(durable: DurableState): DurableState {
     return {
       sinceClusterVersion: durable.sinceClusterVersion ?? 0,
+      // A checkpoint would lack the staged backup.
+      isSuspended: () => this.#ownership.isStaging,
       checkpoint: (index) => {
         const checkpoint = durable.checkpoint(index);
         const source = shardSnapshot(this.#freeze(), checkpoint);
@@ -286,7 +288,9 @@ export class ShardApp implements RaftApp {
     const backup = this.#stagedBackup;
     if (backup === undefined) return { app: this.#app, time: this.#time };
     const range = this.#ownership.leavingRange;
-    return range && backup.shardAt(range.from);
+    const shard = range && backup.shardAt(range.from);
+    shard?.app.afterRestore?.(this.#app);
+    return shard;
   }
 }
 

@@ -175,6 +175,11 @@ export class ShardRuntime implements AsyncDisposable {
     return `a backup is restored shard by shard (${count} so far), and the other keys are not served yet: wait`;
   }
 
+  /** @internal How many split keys a restored backup brings. Infinity if it is staged: it allows no others. */
+  get restoredSplits(): number {
+    return this.#isStaging ? Infinity : (this.#apps.get(this.#options.first ?? 'main')?.boundaries.length ?? 0);
+  }
+
   get #isStaging(): boolean {
     return this.#apps.get(this.#options.first ?? 'main')?.holdings.standing().staged !== undefined;
   }

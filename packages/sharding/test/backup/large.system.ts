@@ -1,4 +1,4 @@
-import type { RestoreSource } from '@lolraft/raft-core';
+import type { DurableState, RestoreSource, SnapshotSource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { hostShardedApp } from '../../src/declared/index.js';
@@ -36,10 +36,13 @@ describe('a large backup of shards', function () {
   }
 
   /** Begins a restore in which the shard from `m` on cannot leave the backup until `resume`. */
-  async function startStalled(service: MapService): Promise<{ readonly resume: () => void }> {
+  async function startStalled(
+    service: MapService,
+    newApp: (group: string) => MapApp = () => mapApp(),
+  ): Promise<{ readonly resume: () => void }> {
     let isStalled = true;
     const app = (group: string): MapApp => {
-      const made = mapApp();
+      const made = newApp(group);
       const install: MapApp['install'] = async (snapshot) => {
         await made.install(snapshot);
         // Before there is a map, the hosts only verify the backup.
@@ -93,6 +96,32 @@ describe('a large backup of shards', function () {
     resume();
     await service.start(HOSTS);
     await expectAllKeys(service);
+  });
+
+  it('is in no checkpoint of the first group, which would lose it', async () => {
+    const app = (group: string): MapApp => {
+      const made = mapApp();
+      const durableState: DurableState = {
+        checkpoint: () => ({ ...(made.snapshot?.() as SnapshotSource), sync: () => undefined }),
+        open: (checkpoint) => made.install(checkpoint),
+      };
+      return group === 'restore' ? made : { ...made, durableState };
+    };
+    await using service = new MapService();
+    const { resume } = await startStalled(service, app);
+    for (const { host } of service.running) await host.group('main').takeSnapshot();
+    for (const id of HOSTS) await service.stop(id);
+    resume();
+    await service.start(HOSTS, { app });
+    await expectAllKeys(service);
+  });
+
+  it('restores the shards of `restoredLast` last', async () => {
+    const app = (): MapApp => Object.assign(mapApp(), { restoredLast: { from: 'b', to: 'c' } });
+    await using service = await new MapService(['h1']).start(['h1'], { app, restore });
+    const { shards } = await expectAllKeys(service);
+    const inOrderOfCreation = shards.toSorted((a, b) => a.group.localeCompare(b.group, 'en', { numeric: true }));
+    expect(inOrderOfCreation.map(({ from }) => from)).to.deep.equal(['m', 't', '']);
   });
 
   it('continues without the host that has led the first group', async () => {

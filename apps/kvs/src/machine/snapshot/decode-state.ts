@@ -4,7 +4,7 @@ import type { Store } from '../state/store.js';
 import { encodeWithReference } from '../tree/encode-version.js';
 import { Version } from '../tree/version.js';
 import { Reference, REFERENCE_BYTES } from '../values/reference.js';
-import { MAX_ITEM_BYTES, SECTIONS_STATE_VERSION, STATE_VERSION } from './format.js';
+import { type Head, MAX_ITEM_BYTES, SECTIONS_STATE_VERSION, STATE_VERSION } from './format.js';
 import { type RecordSink, StateBuilder } from './state-builder.js';
 import type { DecodeOptions } from './item-reader.js';
 
@@ -62,23 +62,25 @@ export async function verifyState(source: AsyncIterable<Uint8Array>): Promise<{ 
   let keys = 0;
   const builder = new StateBuilder((head) => {
     keys = head.keys;
-    const hasHistory = head.changes > 0 || head.historyBytes > 0 || head.compactRevision < head.revision;
-    return hasHistory ? undefined : () => undefined;
+    return hasHistory(head) ? undefined : () => undefined;
   }, WITHOUT_VALUES);
   const { revision } = await build(source, builder);
   return { keys, revision };
 }
 
 /** Reads only the start of a state. @throws as `decodeState`. */
-export async function readRevision(source: AsyncIterable<Uint8Array>): Promise<number> {
-  const head: { revision?: number } = {};
-  const builder = new StateBuilder(({ revision }) => {
-    head.revision = revision;
+export async function readHead(source: AsyncIterable<Uint8Array>): Promise<Head> {
+  const found: { head?: Head } = {};
+  const builder = new StateBuilder((head) => {
+    found.head = head;
     return () => undefined;
   });
-  for await (const _ of addItems(source, builder, new TimeSlicer()))
-    if (head.revision !== undefined) return head.revision;
+  for await (const _ of addItems(source, builder, new TimeSlicer())) if (found.head !== undefined) return found.head;
   throw new CorruptionError('the state in a snapshot has no head');
+}
+
+export function hasHistory({ changes, historyBytes, compactRevision, revision }: Head): boolean {
+  return changes > 0 || historyBytes > 0 || compactRevision < revision;
 }
 
 async function build(source: AsyncIterable<Uint8Array>, builder: StateBuilder): Promise<Store> {

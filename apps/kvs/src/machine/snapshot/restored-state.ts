@@ -2,7 +2,7 @@ import type { Store } from '../state/store.js';
 import type { Version } from '../tree/version.js';
 import { check } from './check.js';
 import { decodeState, decodeWithoutValues, readRecords } from './decode-state.js';
-import { encodeState } from './encode-state.js';
+import { encodeState, type Records } from './encode-state.js';
 
 /** More than `encodeState` takes between two pieces. */
 const READ_AHEAD_BYTES = 128 * 1024;
@@ -20,23 +20,32 @@ export async function* restoredState(
   minRevision = 0,
 ): AsyncGenerator<Uint8Array, void, undefined> {
   const restored = (former: Store): Store => former.movedTo(Math.max(former.revision, minRevision));
-  if (reopen === undefined) yield* encodeState(restored(await decodeState(backup)));
-  else yield* encodeWithRecords(restored(await decodeWithoutValues(backup)), readRecords(reopen()));
+  if (reopen === undefined) return yield* encodeState(restored(await decodeState(backup)));
+  const store = restored(await decodeWithoutValues(backup));
+  yield* encodeWithRecords(store, store, readRecords(reopen()));
 }
 
-/** `encodeState` cannot wait for a record, so they are read ahead. */
-async function* encodeWithRecords(store: Store, batches: AsyncIterable<Version[]>): AsyncGenerator<Uint8Array> {
+/**
+ * Encodes a store without history, with these records as its keys. `encodeState` cannot wait for a record, so they are
+ * read ahead.
+ * @throws {CorruptionError} from the iteration, if the records do not have these totals.
+ */
+export async function* encodeWithRecords(
+  store: Store,
+  { size, bytes }: Omit<Records, 'walk'>,
+  batches: AsyncIterable<readonly Version[]>,
+): AsyncGenerator<Uint8Array, void, undefined> {
   const queue: Version[] = [];
   let taken = 0;
   let queuedBytes = 0;
-  let missingBytes = store.bytes;
+  let missingBytes = bytes;
   const next = (): Version | undefined => {
     const record = queue[taken++];
     queuedBytes -= record?.recordLength ?? 0;
     missingBytes -= record?.size ?? 0;
     return record;
   };
-  const pieces = encodeState(store, undefined, { size: store.size, bytes: store.bytes, walk: () => ({ next }) });
+  const pieces = encodeState(store, undefined, { size, bytes, walk: () => ({ next }) });
   for await (const batch of batches) {
     queue.splice(0, taken);
     taken = 0;

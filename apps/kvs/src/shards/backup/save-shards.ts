@@ -17,6 +17,9 @@ import { boundsOf } from '../shard-bounds.js';
 /** The free bytes that a backup leaves on the disk of a node: more than the reserve of its log. */
 const NODE_RESERVE = 512 * 1024 * 1024;
 
+/** The split keys go into the header of a backup, which is one block of at most 1 MiB. Beyond this, they are omitted. */
+const MAX_SPLIT_KEYS_BYTES = 512 * 1024;
+
 export interface SavingOptions extends ReadShardsOptions {
   /** For a temporary file of the size of the snapshot. */
   readonly folder: string;
@@ -33,16 +36,18 @@ export async function* saveShards(
   { onProgress, onDivergence, folder, guard, ...options }: SavingOptions,
 ): AsyncGenerator<SnapshotPart, void, undefined> {
   using joined = new JoinedStore(folder);
+  const splitKeys = new Set<string>();
   const headers = await readShards(
     client.calls.shards(),
     async ({ range, state }) => {
+      if (range.from !== '') splitKeys.add(range.from);
       const bounds = boundsOf(range);
       if (bounds !== undefined) await joined.add(guard?.(state) ?? state, bounds);
     },
     { ...options, onProgress, onDivergence },
   );
   const state = await joined.finish((ids) => client.leases.timesToLive(ids, forwarded(options)), MAX_KEPT_LEASES);
-  const header = joinedHeader(headers);
+  const header = joinedHeader(headers, [...splitKeys]);
   let offset = 0;
   // Sessions are left out: their ids are only valid within one group.
   for await (const bytes of encodeResource(header, [], state)) {
@@ -65,7 +70,7 @@ export async function* saveOnNode(client: KvsClient, options: SavingOptions): As
 }
 
 /** A header with the highest index, term and time of all shards. */
-function joinedHeader(headers: readonly ResourceHeader[]): ResourceHeader {
+function joinedHeader(headers: readonly ResourceHeader[], splitKeys: readonly string[]): ResourceHeader {
   const [first] = headers as [ResourceHeader, ...ResourceHeader[]];
   const greatest = (field: 'index' | 'term' | 'time'): number => Math.max(...headers.map((header) => header[field]));
   return {
@@ -74,5 +79,6 @@ function joinedHeader(headers: readonly ResourceHeader[]): ResourceHeader {
     index: greatest('index'),
     term: greatest('term'),
     time: greatest('time'),
+    splitKeys: Buffer.byteLength(JSON.stringify(splitKeys)) > MAX_SPLIT_KEYS_BYTES ? undefined : splitKeys,
   };
 }

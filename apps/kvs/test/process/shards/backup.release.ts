@@ -67,6 +67,7 @@ describe('the backup of a store with shards', function () {
     await load.check();
     for (const id of ids) await store.counts(id);
     const later = path.join(fleet.folder, 'later.kvs');
+    const saved = (await admin.map()).shards.length;
     const saving = output(['snapshot', 'save', later]);
     await until(() => readdirSync(fleet.folder).some((name) => name.startsWith('.later.kvs')), 'it has begun');
     await fleet.kill('n2');
@@ -84,7 +85,7 @@ describe('the backup of a store with shards', function () {
     ]) {
       const restoring = ['--restore', backup, '--cluster-token', 'restored', ...flags];
       await using target = new ShardedStore(await Fleet.bootstrap(['m1'], restoring), ['m1']);
-      if (flags.length > 0) await target.waitForShards(3);
+      if (flags.length > 0) await target.waitForShards(Math.max(3, saved));
       const found = await contents(target.client);
       for (const key of COUNTED) {
         const { value, version } = found.get(key) as KeyValue;

@@ -4,13 +4,13 @@ import type { AppliedPosition, AppliedState, DurableState } from '../../../ports
 import type { SnapshotDeps } from '../deps.js';
 import { type CheckpointHeader, isPosition, limitFiles } from '../format/checkpoint-header.js';
 
-/** The app's durable state, if the applied cluster version allows its checkpoints. */
+/** The app's durable state, if it and the applied cluster version allow checkpoints. */
 export function activeDurableState({
   app: { durableState: durable },
   consensus,
   applier,
 }: SnapshotDeps): DurableState | undefined {
-  if (durable === undefined) return undefined;
+  if (durable === undefined || durable.isSuspended?.() === true) return undefined;
   const { clusterVersion } = consensus.state.configurations.at(applier.applied).configuration;
   return clusterVersion >= (durable.sinceClusterVersion ?? 0) ? durable : undefined;
 }

@@ -38,6 +38,8 @@ export interface ResourceHeader {
   readonly checks?: readonly number[] | undefined;
   /** @internal Only in a checkpoint. */
   readonly checkpoint?: CheckpointHeader | undefined;
+  /** @internal The keys at which shards began, if the state was joined from them. Older builds ignore it. */
+  readonly splitKeys?: readonly string[] | undefined;
 }
 
 export interface ResourceOptions {
@@ -70,6 +72,10 @@ function areIntegers(value: unknown): value is readonly number[] {
   return Array.isArray(value) && value.every(Number.isSafeInteger);
 }
 
+function areStrings(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.every((each) => typeof each === 'string');
+}
+
 function isStoredResults(value: unknown): value is StoredResults {
   return areIntegers(value) && value.length === 4;
 }
@@ -83,7 +89,8 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       if (!Number.isSafeInteger(value) || (value as number) < 0) throw new TypeError(`${name} is not an index`);
       return value as number;
     };
-    const { results, checks, checkpoint } = parsed;
+    const { results, checks, checkpoint, splitKeys } = parsed;
+    if (splitKeys !== undefined && !areStrings(splitKeys)) throw new TypeError('the split keys are not strings');
     if (checks !== undefined && !areIntegers(checks)) throw new TypeError('checks are not integers');
     if (checkpoint !== undefined && !isCheckpointHeader(checkpoint)) throw new TypeError('the checkpoint is invalid');
     if (results !== undefined && !isStoredResults(results)) throw new TypeError('results are not four integers');
@@ -98,6 +105,7 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       ...(results !== undefined && { results }),
       ...(checks !== undefined && { checks }),
       ...(checkpoint !== undefined && { checkpoint }),
+      ...(splitKeys !== undefined && { splitKeys }),
     };
   } catch (error) {
     if (error instanceof UnknownEntryError) throw error;
