@@ -23,6 +23,8 @@ interface Stored {
   readonly map?: string | undefined;
   /** The host has seen the service without a map, and the map has no policy yet. */
   readonly isNewService?: true | undefined;
+  /** As in the last map that the host has seen. After a restart, its shards run before it reads the map again. */
+  readonly isRestoring?: true | undefined;
   /** Hosts of the map, those of the directory first. */
   readonly hosts?: readonly KnownHost[];
   /** How many of `hosts` have the directory. */
@@ -54,6 +56,10 @@ export class HostNote {
 
   get isNewService(): boolean {
     return this.#stored.isNewService === true;
+  }
+
+  get isRestoring(): boolean {
+    return this.#stored.isRestoring === true;
   }
 
   get hasSeenMap(): boolean {
@@ -156,6 +162,7 @@ export class HostNote {
     await this.#write({
       map: map.id,
       isNewService: isNewService || undefined,
+      isRestoring: map.isRestoring,
       hosts,
       directoryHosts,
       epoch,

@@ -298,6 +298,9 @@ export class ShardRuntime implements AsyncDisposable {
       endpoints: configuredEndpoints = members.map(({ address }) => address),
       policy,
     } = this.#options;
+    const note = new HostNote(host);
+    const { onRestoring }: AppWithHooks = app;
+    onRestoring?.(note.isRestoring);
     host.useRemovalTimes((node) => this.directory?.committed.removals?.find(({ id }) => id === node)?.time);
     host.useHosts((node) => {
       const map = this.directory?.recent;
@@ -332,7 +335,6 @@ export class ShardRuntime implements AsyncDisposable {
       stopJoining();
       stopForgetting();
     };
-    const note = new HostNote(host);
     const endpoints = [...new Set([...configuredEndpoints, ...note.addresses, host.address])];
     // Another service may run at a host's address. Its groups have the same names, and their members would pass for
     // those of this service: this host would then delete its replicas.
@@ -375,7 +377,6 @@ export class ShardRuntime implements AsyncDisposable {
         (await groups.call(group, map, (client) => client.status(undefined, { timeout: STATUS_TIMEOUT }))).membership
           .members,
     });
-    const { onRestoring }: AppWithHooks = app;
     const agent = new HostAgent({
       ...common,
       host,
