@@ -64,6 +64,16 @@ const watchdogThread: Plugin = {
     ),
 };
 
+/** Lets a scenario lower the size above which a backup of shards is staged. Its backups have a few kilobytes. */
+const joinLimit: Plugin = {
+  name: 'join limit',
+  setup: (bundler) =>
+    bundler.onLoad({ filter: /sharding.dist.src.backup.join-shards\.js$/ }, async ({ path }) => ({
+      contents: `${(await readFile(path, 'utf8')).replaceAll(/(?<!const )\bMAX_JOINED_BYTES\b/g, 'joinLimit($&)')}
+        import { joinLimit } from ${JSON.stringify(pathOf('world/staging.js'))};`,
+    })),
+};
+
 /** Wraps a class of the product in its function of `world/probes.ts`. */
 function probe(filter: RegExp, name: string): Plugin {
   const wrap = `import { probe${name} } from ${JSON.stringify(pathOf('world/probes.js'))}; ${name} = probe${name}(${name});`;
@@ -89,6 +99,7 @@ export async function bundle(): Promise<string> {
       adapters,
       withoutProcessChecks,
       watchdogThread,
+      joinLimit,
       probe(WATCHDOG, 'Watchdog'),
       probe(/app.dist.src.host.replica\.js$/, 'Replica'),
       probe(/sharding.dist.src.group.shard-app\.js$/, 'ShardApp'),

@@ -6,6 +6,7 @@ import { simulateGroups } from './groups/simulate.js';
 import { simulateLocks } from './locks/simulate.js';
 import { simulateMoves } from './moves/simulate.js';
 import { simulateOperations } from './operations/simulate.js';
+import { simulateStaged } from './operations/staged.js';
 import { simulateWeeks } from './operations/weeks.js';
 import { simulateReplicas } from './replicas/simulate.js';
 import type { World } from './world/world.js';
@@ -23,4 +24,5 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   apps: { share: 0, run: simulateApps },
   unapplied: { share: 0, run: simulateUnapplied },
   groups: { share: 0, run: simulateGroups },
+  staged: { share: 0, run: simulateStaged },
 };

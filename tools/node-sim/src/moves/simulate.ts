@@ -9,7 +9,7 @@ import { probes } from '../world/probes.js';
 import { create } from '../world/runbooks.js';
 import { attempt, Violation, type World, WorldProcess } from '../world/world.js';
 import { KEYS, MAP_APP } from './app.js';
-import { Owners } from './owners.js';
+import { Owners } from '../world/owners.js';
 import { Users } from './users.js';
 
 /** Milliseconds for which a move may keep a caller waiting, without faults. */
@@ -121,7 +121,7 @@ export async function simulateMoves(world: World): Promise<void> {
   const isQuiet = world.choose('fault', ['all', 'all', 'all', 'all', 'none']) === 'none';
   world.latency = isQuiet ? 5 : random.pick([1, 5, 20]);
   const network = { delayMax: world.latency, loss: isQuiet ? 0 : random.pick([0, 0.01, 0.03]), silence: 300 };
-  const owners = new Owners(world.kernel);
+  const owners = new Owners((message) => world.fail(message));
   const cluster = new Cluster(world, { name: 'map', size: 3, bootstrap: 'manual', network }, launchWith(owners));
   await create(cluster);
   const directory = directoryOf(cluster);

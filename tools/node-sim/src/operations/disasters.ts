@@ -4,6 +4,7 @@ import { insist, raftctl, statusOf } from '../world/raftctl.js';
 import { followAdvice, create, endsOf, isArchived, type RestoreMethod, restore } from '../world/runbooks.js';
 import { MINUTE, Violation } from '../world/world.js';
 import { FAULTS } from './faults.js';
+import { StagingFaults } from './staging-faults.js';
 import type { Action, Production } from './production.js';
 
 /** Without the manual bootstrap, an empty member must not begin a cluster. */
@@ -35,8 +36,11 @@ async function restoreProduction(production: Production, method: RestoreMethod):
   await world.sleep(2_000);
   const { launch, mayDiffer } = service;
   const history = world.bucket.historyOf(lost.label);
-  const { cluster, hasConsent } = await restore(world, { settings: lost.settings, launch, method, history, mayDiffer });
+  const faults = new StagingFaults(production);
+  const plan = { settings: lost.settings, launch, method, history, mayDiffer };
+  const { cluster, hasConsent } = await restore(world, { ...plan, onCluster: (each) => faults.aimAt(each) });
   production.cluster = cluster;
+  await faults.finish();
   const contents = await production.read();
   writes.check('the restored cluster', contents, production.archivedAt, hasConsent);
   writes.continueWith(contents, world.now);

@@ -53,7 +53,7 @@ function change<I extends { readonly account: string }>(
   };
 }
 
-export function bankApp(build: BankBuild, inSqlite: boolean): DeclaredApp {
+export function bankApp(build: BankBuild, inSqlite: boolean, onTimer?: () => void): DeclaredApp {
   const { version, fee, failsFor } = build;
   const migrateAccount = (account: Account): Account => {
     if (account.name === failsFor) throw new RangeError('this account cannot be migrated');
@@ -63,7 +63,7 @@ export function bankApp(build: BankBuild, inSqlite: boolean): DeclaredApp {
     name: 'bank',
     version,
     ...(version > 1 && {
-      previous: bankApp({ ...build, version: 1 }, inSqlite),
+      previous: bankApp({ ...build, version: 1 }, inSqlite, onTimer),
       ...(inSqlite ? { migrate: () => undefined } : { migrateRows: { accounts: migrateAccount } }),
     }),
     state: inSqlite
@@ -87,6 +87,7 @@ export function bankApp(build: BankBuild, inSqlite: boolean): DeclaredApp {
         account.balance++;
       }),
       bill: change((account, input, { emit, after }) => {
+        onTimer?.();
         for (const id of account.open.splice(0)) emit('charge', { account: account.name, id });
         after(BILL_INTERVAL, 'bill', input);
       }),

@@ -45,7 +45,7 @@ export class Bank implements Service {
   }
 
   readonly launch: Launch = async (settings) => {
-    const app = bankApp(this.build, this.inSqlite);
+    const app = bankApp(this.build, this.inSqlite, () => settings.staging.checkTask('a timer'));
     const node = this.hasShards
       ? await start({ ...startOptions(settings), app: sharded(app), shards: { splitAt: ['m'] } })
       : await start({ ...startOptions(settings), app, sqlite: this.inSqlite ? SQLITE_BINDING : undefined });
@@ -54,6 +54,7 @@ export class Bank implements Service {
       workers.handle(
         name,
         async (order, { key }) => {
+          settings.staging.checkTask(`the effect ${name}`);
           this.#checkKey(key, `${name} ${order.id}`);
           if (name === 'pay') await workers.commands.credit(order);
         },

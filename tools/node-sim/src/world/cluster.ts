@@ -2,6 +2,7 @@ import { DEFAULT_GROUP, nodeId, type RaftHost } from '@lolraft/raft-core';
 import { type NetworkSettings, QUIET_NETWORK, SimNetwork } from '@lolraft/raft-testkit';
 import { KilledError } from '../runtime/process.js';
 import { Machine, NodeProcess } from './machine.js';
+import { Staging } from './staging.js';
 import type { World } from './world.js';
 
 export const MAX_NODES = 5;
@@ -44,6 +45,7 @@ export interface NodeSettings extends ClusterSettings {
   readonly members: Readonly<Record<string, string>>;
   readonly join: boolean;
   readonly log: (line: string) => void;
+  readonly staging: Staging;
 }
 
 export interface RunningNode {
@@ -69,6 +71,7 @@ export class Cluster<N extends RunningNode = RunningNode> {
   readonly joining = new Set<string>();
   /** What its nodes have logged, and what `raftctl init` has noted. */
   readonly lines: string[] = [];
+  readonly staging: Staging;
   /** For the next starts. */
   settings: ClusterSettings;
   readonly #launch: Launch<N>;
@@ -81,6 +84,7 @@ export class Cluster<N extends RunningNode = RunningNode> {
     this.label = owner;
     this.settings = settings;
     this.#launch = launch;
+    this.staging = new Staging(world);
     this.network = new SimNetwork(world.kernel, ids, { ...QUIET_NETWORK, ...settings.network });
     this.machines = ids.map((_, index) => new Machine(world, this.network, index, { owner, domain }));
     this.ids = ids.slice(0, settings.size);
@@ -113,6 +117,8 @@ export class Cluster<N extends RunningNode = RunningNode> {
     const machine = this.machine(id);
     if (machine.process !== undefined) return;
     const process = new NodeProcess(machine);
+    const { staging } = this;
+    staging.watch(process);
     const members = Object.fromEntries(this.ids.map((each) => [each, this.machine(each).address]));
     const log = (line: string): void => {
       this.lines.push(line);
@@ -125,7 +131,8 @@ export class Cluster<N extends RunningNode = RunningNode> {
     try {
       await process.run(async () => {
         log('the process starts');
-        this.nodes.set(id, await this.#launch({ ...this.settings, process, members, join: this.joining.has(id), log }));
+        const join = this.joining.has(id);
+        this.nodes.set(id, await this.#launch({ ...this.settings, process, members, join, log, staging }));
       });
     } catch (error) {
       process.kill();

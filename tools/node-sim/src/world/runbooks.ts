@@ -69,6 +69,8 @@ export interface RestorePlan<N extends RunningNode> {
   readonly history: string | undefined;
   /** Whether the code may give other results than it did. Only then does the operator accept differences. */
   readonly mayDiffer: boolean;
+  /** Gets the machines of each attempt, before they start. */
+  readonly onCluster?: (cluster: Cluster<N>) => void;
 }
 
 export interface Restored<N extends RunningNode> {
@@ -91,6 +93,7 @@ export async function restore<N extends RunningNode>(world: World, plan: Restore
   if (before !== undefined) point = { before, migrate: true };
   for (let { method } = plan; ; method = method === 'init' ? method : 'option') {
     const cluster = new Cluster(world, settingsFor(plan.settings, method, point), plan.launch);
+    plan.onCluster?.(cluster);
     const refusal = await tryRestore(cluster, method, point);
     if (refusal === undefined) return { cluster, hasConsent: point.acceptDifferences === true };
     world.log(`the restore is refused: ${refusal}`);

@@ -55,6 +55,8 @@ export class World {
   /** The most milliseconds of one direction of a client's call. */
   latency = 0.5;
   clusters = 0;
+  /** Whether each backup of several shards counts as large, and so is restored shard by shard. */
+  stagesBackups = false;
   readonly #hash = createHash('sha256');
 
   constructor(options: SeedOptions, folder: string) {

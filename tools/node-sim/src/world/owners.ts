@@ -1,9 +1,9 @@
-import type { Kernel } from '@lolraft/raft-testkit';
 import { commonRange, describeRange, type KeyRange, type ShardApp } from '@lolraft/sharding';
 
 interface Seen {
   index: number;
   held: readonly KeyRange[];
+  isStaging: boolean;
 }
 
 /**
@@ -11,17 +11,22 @@ interface Seen {
  * state is committed, so a leader that differs from it is stale, and must not respond.
  */
 export class Owners {
-  readonly #kernel: Kernel;
+  readonly #fail: (message: string) => void;
   readonly #newest = new Map<string, Seen>();
   /** How often keys went from group to group. */
   changes = 0;
 
-  constructor(kernel: Kernel) {
-    this.#kernel = kernel;
+  constructor(fail: (message: string) => void) {
+    this.#fail = fail;
+  }
+
+  /** Whether a group has shards of a backup to hand over. */
+  get isStaging(): boolean {
+    return [...this.#newest.values()].some(({ isStaging }) => isStaging);
   }
 
   /** Makes the app apply its entries one by one, so that nothing is missed that lasts for one entry. */
-  watch(app: ShardApp): void {
+  watch(app: ShardApp, onInstall?: () => void): void {
     const [apply, install, attach] = [app.apply.bind(app), app.install.bind(app), app.attachToHost];
     let group = '';
     const watched: Pick<ShardApp, 'apply' | 'install' | 'attachToHost'> = {
@@ -38,6 +43,7 @@ export class Owners {
       install: async (snapshot) => {
         await install(snapshot);
         if (snapshot !== undefined) this.#applied(group, snapshot.index, app);
+        onInstall?.();
       },
     };
     Object.assign(app, watched, { applyInSteps: undefined });
@@ -46,8 +52,8 @@ export class Owners {
   #applied(group: string, index: number, { holdings }: ShardApp): void {
     const seen = this.#newest.get(group);
     if (seen !== undefined && seen.index >= index) return;
-    const { held } = holdings.standing();
-    this.#newest.set(group, { index, held });
+    const { held, staged } = holdings.standing();
+    this.#newest.set(group, { index, held, isStaging: staged !== undefined });
     if (JSON.stringify(seen?.held) === JSON.stringify(held)) return;
     this.changes++;
     for (const [other, { held: theirs }] of this.#newest) {
@@ -56,7 +62,7 @@ export class Owners {
         for (const range of theirs) {
           const both = commonRange(ours, range);
           if (both !== undefined)
-            this.#kernel.violate('one owner', `${group} and ${other} serve the keys from ${describeRange(both)}`);
+            this.#fail(`one owner: ${group} and ${other} serve the keys from ${describeRange(both)}`);
         }
     }
   }
