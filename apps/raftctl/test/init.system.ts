@@ -222,6 +222,33 @@ describe('raftctl init', () => {
       expect([code, err.includes('warning')]).to.deep.equal([0, false]);
     });
 
+    /** The check of a host of shards while it restores a backup shard by shard. */
+    const startRestoring = (problem: () => string | undefined) => {
+      const problems: ProblemCheck[] = [{ name: 'restore', kind: 'migrating', severity: 'error', problem }];
+      return startWith(Object.fromEntries(IDS.map((id) => [id, { spool, problems }])));
+    };
+
+    it('shows how many shards are restored, and ends after the last', async () => {
+      let progress: string | undefined = '0 of 2 shards';
+      await startRestoring(() => progress);
+      const terminal = testTerminal();
+      const restoring = cluster.ctl(['init', '--from', file], terminal);
+      for (const next of ['1 of 2 shards', undefined]) {
+        await until(() => terminal.progressed.includes(progress ?? ''), `it shows ${progress}`);
+        expect(terminal.out).to.deep.equal([]);
+        progress = next;
+      }
+      const { code, err } = await restoring;
+      expect([code, err.includes('warning')]).to.deep.equal([0, false]);
+    });
+
+    it('warns of the restore, not of migrations, if shards are missing at the timeout', async () => {
+      await startRestoring(() => '0 of 2 shards');
+      const { code, err } = await cluster.ctl(['init', '--from', file, '--timeout', '5000']);
+      expect(code).to.equal(0);
+      expect(err).to.include('the restore of the shards has not ended yet');
+    });
+
     /** The check of a declared app whose build does not fit the state. */
     const startUnfit = (isUnfit: () => boolean) => {
       const problem = () => (isUnfit() ? 'this build logs calls' : undefined);

@@ -119,6 +119,8 @@ export interface MoveStatus {
   readonly halted?: { readonly range?: KeyRange | undefined; readonly isForced?: true } | undefined;
   /** @internal The first shard that is staged. The group serves no key while there is one. */
   readonly staged?: StagedShard | undefined;
+  /** @internal How many shards of the backup have left. Set only with `staged`. */
+  readonly restoreProgress?: { readonly done: number; readonly total: number } | undefined;
   /** The group's last recovery, even after it has ended. */
   readonly recovery?: RecoveryRecord | undefined;
 }

@@ -64,6 +64,8 @@ export interface StoredOwnership {
   readonly recovery?: RecoveryRecord | undefined;
   /** @internal In the order in which they leave. Absent: none. */
   readonly staged?: readonly StagedShard[] | undefined;
+  /** @internal How many shards the backup has. Absent: as many as are staged. */
+  readonly backupShards?: number | undefined;
 }
 
 /** The log position of an order. */
@@ -87,10 +89,12 @@ export class RangeOwnership {
   #isForced: boolean;
   #recovery: RecoveryRecord | undefined;
   #staged: readonly StagedShard[];
+  readonly #backupShards: number;
 
   constructor(stored: StoredOwnership) {
     const { held, last, leaving, coming, unswept, stays = [], isHalted, isForced, recovery, staged = [] } = stored;
     this.#staged = staged;
+    this.#backupShards = stored.backupShards ?? staged.length;
     this.#recovery = recovery;
     this.#isForced = isForced === true;
     this.#isHalted = isHalted === true;
@@ -114,7 +118,7 @@ export class RangeOwnership {
       ...(this.#isHalted && { isHalted: true }),
       ...(this.#isForced && { isForced: true }),
       ...(this.#recovery && { recovery: this.#recovery }),
-      ...(this.isStaging && { staged: this.#staged }),
+      ...(this.isStaging && { staged: this.#staged, backupShards: this.#backupShards }),
     };
   }
 
@@ -156,7 +160,10 @@ export class RangeOwnership {
         halted: { range: (leaving ?? coming)?.range, ...(this.#isForced && { isForced: true }) },
       }),
       ...(this.#recovery && { recovery: this.#recovery }),
-      ...(this.isStaging && { staged: this.#staged[0] }),
+      ...(this.isStaging && {
+        staged: this.#staged[0],
+        restoreProgress: { done: this.#backupShards - this.#staged.length, total: this.#backupShards },
+      }),
     };
   }
 

@@ -35,7 +35,8 @@ export function shardComposition(runtime: ShardRuntime, keys: 'text' | 'bytes'):
     statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? keys : 'hidden' }),
     notes: [
       { name: 'shards', kind: 'notMember', severity: 'error', problem: () => runtime.problem },
-      // `raftctl init` waits for the end of a problem of this kind, also in released builds.
+      // `raftctl init` waits for the end of a problem of this kind, also in released builds. It shows the text of the
+      // check with this name as its progress.
       { name: 'restore', kind: 'migrating', severity: 'error', problem: () => runtime.restoreProblem },
       { name: 'conversion', kind: 'conversion', problem: () => runtime.conversionProblem },
     ],

@@ -169,10 +169,9 @@ export class ShardRuntime implements AsyncDisposable {
 
   /** @internal How far the restore of a backup has come, while shards are missing. */
   get restoreProblem(): string | undefined {
-    const map = this.directory?.recent ?? EMPTY_MAP;
-    if (map.isRestoring !== true && !this.#isStaging) return undefined;
-    const count = map.shards.filter(({ group }) => group !== map.first).length;
-    return `a backup is restored shard by shard (${count} so far), and the other keys are not served yet: wait`;
+    const progress = this.#apps.get(this.#options.first ?? 'main')?.holdings.standing().restoreProgress;
+    if (progress !== undefined) return `${progress.done} of ${progress.total} shards are restored: wait for the others`;
+    return this.directory?.recent.isRestoring === true ? 'shards are being restored: wait' : undefined;
   }
 
   /** @internal How many split keys a restored backup brings. Infinity if it is staged: it allows no others. */

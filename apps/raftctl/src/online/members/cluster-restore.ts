@@ -15,6 +15,8 @@ import { START_TIME } from './starting-members.js';
 
 /** A node does not respond while it stores the backup. That may take this many times as long as it took to send. */
 const IMPORT_FACTOR = 10;
+/** The name of the check that a host of shards fails while a backup is restored shard by shard. */
+const RESTORE_CHECK = 'restore';
 
 export interface BackupStream {
   /** Called at most once. */
@@ -112,14 +114,15 @@ export class ClusterRestore {
     this.#note(`${id} verifies ${sent} bytes`);
   }
 
-  /** Also waits for the app's migrations, but a slow one is no failure. @returns The leader. */
+  /** Also waits for the last shard and the app's migrations, but slow ones are no failure. @returns The leader. */
   async #awaitServing(address: string, result: RestoreResult): Promise<string> {
     const { namedTimeout, terminal } = this.#call;
     const idleTimeout = namedTimeout ?? INIT_TIMEOUT + IMPORT_FACTOR * (performance.now() - (this.#startedAt ?? 0));
     let lastLeader: string | undefined;
+    let lastProgress: string | undefined;
     const { isDone } = await awaitServing(terminal, { idleTimeout, deadline: this.#deadline }, async () => {
       const round = await this.#survey(address, result);
-      lastLeader = round.leader ?? lastLeader;
+      if (round.leader !== undefined) [lastLeader, lastProgress] = [round.leader, round.progress];
       return round;
     });
     if (lastLeader === undefined)
@@ -130,7 +133,8 @@ export class ClusterRestore {
       );
     if (isDone) return lastLeader;
     if (this.#unfitSince !== undefined) throw failedMigration(result, lastLeader);
-    terminal.note('raftctl: warning: the migrations have not ended yet: see "raftctl status"');
+    const pending = lastProgress === undefined ? 'the migrations have' : 'the restore of the shards has';
+    terminal.note(`raftctl: warning: ${pending} not ended yet: see "raftctl status"`);
     return lastLeader;
   }
 
@@ -154,7 +158,9 @@ export class ClusterRestore {
       const isCertain = status?.lastMigration !== undefined || performance.now() - this.#unfitSince >= START_TIME;
       if (isCertain) throw failedMigration(result, leader);
     }
-    return { isDone: leader !== undefined && phase === 'serving', members: diagnose(responses).members, leader };
+    const progress = status?.problems?.find(({ name, kind }) => name === RESTORE_CHECK && kind === 'migrating')?.text;
+    const { members } = diagnose(responses);
+    return { isDone: leader !== undefined && phase === 'serving', members, leader, progress };
   }
 
   async #checkNotRestarted(address: string): Promise<void> {

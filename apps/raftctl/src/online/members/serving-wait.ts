@@ -11,6 +11,8 @@ export interface ObservedMember extends Observation {
 export interface Round {
   readonly isDone: boolean;
   readonly members: readonly ObservedMember[];
+  /** How far the whole cluster has come. It is shown while no member has progress of its own. */
+  readonly progress?: string | undefined;
 }
 
 interface WaitOptions {
@@ -41,7 +43,7 @@ export async function awaitServing<R extends Round>(
       const now = performance.now();
       // A member that repeats a failing fetch makes no progress.
       const members = round.members.filter(({ status }) => status?.snapshot.blocksReplica !== true);
-      const line = progressLine(members, index);
+      const line = progressLine(members, index) || (round.progress ?? '');
       const isInstalling = members.some(({ status }) => status?.snapshot.activity === 'installing');
       if (isInstalling || (line !== '' && line !== shown)) activeAt = now;
       const isLoading = members.some((member) => phaseOf(member, index) === 'loading');
