@@ -4,14 +4,11 @@ import { before, describe, it } from 'mocha';
 import { hostShardedApp } from '../../src/declared/index.js';
 import { ShardAdmin, type ShardMap, saveBackup } from '../../src/index.js';
 import { rejection, sharded1 } from '../declared/support/bank.js';
+import { LARGE_KEYS, largeValue, saveLargeBackup, stalledApp } from '../support/large-backup.js';
 import { type MapApp, mapApp, mapCodec } from '../support/map-app.js';
-import { save } from '../support/save.js';
 import { MapService } from '../support/service.js';
 
 const HOSTS = ['h1', 'h2', 'h3'];
-const LARGE = 'x'.repeat(500_000);
-/** Three shards of 6 MB: too much to be joined. */
-const KEYS = Array.from('amt').flatMap((first) => Array.from({ length: 12 }, (_, i) => `${first}${i}`));
 
 function isRestored({ epoch, isRestoring, moves }: ShardMap): boolean {
   return epoch > 0 && isRestoring === undefined && moves.length === 0;
@@ -22,38 +19,21 @@ describe('a large backup of shards', function () {
   let restore: RestoreSource;
 
   before('take the backup while keys move', async () => {
-    await using service = await new MapService(['h1']).start();
-    await using admin = new ShardAdmin(service.connection());
-    for (const key of KEYS) await service.write({ op: 'put', key, value: key + LARGE });
-    for (const key of 'mt') await admin.split(key);
-    restore = await save(service.client, () => admin.split('a5'));
+    restore = await saveLargeBackup();
   });
 
   async function expectAllKeys(service: MapService): Promise<ShardMap> {
     const map = await service.untilMap('it is restored', isRestored);
-    for (const key of KEYS) expect((await service.get(key)) === key + LARGE, key).to.equal(true);
+    for (const key of LARGE_KEYS) expect((await service.get(key)) === largeValue(key), key).to.equal(true);
     return map;
   }
 
   /** Begins a restore in which the shard from `m` on cannot leave the backup until `resume`. */
-  async function startStalled(
-    service: MapService,
-    newApp: (group: string) => MapApp = () => mapApp(),
-  ): Promise<{ readonly resume: () => void }> {
-    let isStalled = true;
-    const app = (group: string): MapApp => {
-      const made = newApp(group);
-      const install: MapApp['install'] = async (snapshot) => {
-        await made.install(snapshot);
-        // Before there is a map, the hosts only verify the backup.
-        const hasMap = service.running.some(({ directory }) => directory.known.moves.length > 0);
-        if (isStalled && hasMap && group === 'restore' && made.state.has('m0')) throw new Error('the test holds it');
-      };
-      return { ...made, install };
-    };
-    await service.start(HOSTS, { app, restore });
+  async function startStalled(service: MapService, newApp?: (group: string) => MapApp): Promise<{ resume(): void }> {
+    const stall = stalledApp(() => service.running.some(({ directory }) => directory.known.moves.length > 0), newApp);
+    await service.start(HOSTS, { app: stall.app, restore });
     await service.until(() => service.errors.some((line) => line.includes('the test holds it')), 'a load fails');
-    return { resume: () => void (isStalled = false) };
+    return stall;
   }
 
   it('is restored with its boundaries, and no app has more than one shard', async () => {

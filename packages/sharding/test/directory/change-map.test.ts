@@ -1,6 +1,7 @@
 import { AppError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { BUSY } from '../../src/directory/change-map.js';
 import { changeMap, EMPTY_MAP, isRetired, type MapChange, type ShardMap, shardsOf } from '../../src/index.js';
 
 const hostList = ['h1', 'h2', 'h3', 'h4'].map((id) => ({ id, address: `mem:${id}` }));
@@ -146,5 +147,21 @@ describe('the map of shards', () => {
   it('refuses a range over several shards, and names them', () => {
     const map = made(split, step(2, 'switch'), step(2, 'clean'), step(2, 'done'));
     expect(() => changeMap(map, { type: 'move', range: { from: 'a' }, to: ['h1'] })).to.throw('main and shard-2');
+  });
+});
+
+describe('the map of a service that restores a backup', () => {
+  const restore = { ...split, type: 'restore' } as const;
+  const restoring = (): ShardMap => ({ ...made(), isRestoring: true });
+
+  it('refuses other moves from the first group', () => {
+    expect([codeOf(restoring(), split), codeOf(restoring(), restore)]).to.deep.equal([BUSY, 'none']);
+  });
+
+  it('ignores a late request for a shard that has arrived', () => {
+    let { map } = changeMap(restoring(), restore);
+    const { id } = map.moves[0]!;
+    for (const phase of ['switch', 'clean', 'done'] as const) ({ map } = changeMap(map, step(id, phase)));
+    expect(changeMap(map, restore).map).to.deep.equal(map);
   });
 });

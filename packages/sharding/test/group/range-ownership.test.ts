@@ -228,3 +228,42 @@ describe('a range that a group serves', () => {
     expect(source.ownership.serves(rangeOf('a'))).to.equal(true);
   });
 });
+
+describe('a group with staged shards', () => {
+  const [first, second] = [{ from: '', to: 'm' }, { from: 'm' }];
+  function staging(): Group {
+    const group = new Group(true);
+    const staged = [first, second].map((each) => ({ range: each, size: 1 }));
+    group.ownership = new RangeOwnership({ held: [ALL_KEYS], last: 0, staged });
+    return group;
+  }
+
+  it('serves no key', () => {
+    expect(staging().put('a', 'new')).to.equal(false);
+  });
+
+  it('gives away only whole shards', () => {
+    expect(staging().give({ type: 'leave', move, range: { from: '', to: 'c' } }).leaving).to.equal(undefined);
+    expect(staging().give({ type: 'leave', move, range: first }).leaving).not.to.equal(undefined);
+  });
+
+  it('takes no keys', () => {
+    expect(staging().give({ type: 'come', move, range: first }).coming).to.equal(undefined);
+  });
+
+  it('keeps the shard of a cancelled move', () => {
+    const group = staging();
+    group.give({ type: 'leave', move, range: first });
+    group.give({ type: 'keep', move });
+    expect(group.give({ type: 'sweep', move }).staged?.range).to.deep.equal(first);
+  });
+
+  it('keeps exactly the shards that a recovery leaves to it, and counts the others as done', () => {
+    const group = staging();
+    group.give({ type: 'halt', move, drop: [] });
+    group.give({ type: 'settle', move, held: [second] });
+    group.restart();
+    const { staged, restoreProgress } = group.ownership.standing();
+    expect([staged?.range, restoreProgress]).to.deep.equal([second, { done: 1, total: 2 }]);
+  });
+});
