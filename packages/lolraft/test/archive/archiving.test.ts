@@ -43,6 +43,32 @@ describe('continuous backup', function () {
     expect(await cluster.restored()).to.deep.equal(rows);
   });
 
+  it('has all entries of a node that stops right after its restart', async () => {
+    await using cluster = new ArchivedCluster();
+    await cluster.add(await cluster.start(), 'a');
+    await cluster.stop('n1');
+    // The refusal keeps the node from finding its history before it stops.
+    cluster.archive.refuses = (request) => request === 'list';
+    const node = await cluster.start();
+    await node.commands.add('b');
+    const rows = await node.queries.all();
+    cluster.archive.refuses = undefined;
+    await cluster.stop('n1');
+    expect(await cluster.restored()).to.deep.equal(rows);
+  });
+
+  it('warns at a shutdown if the archive has not been readable since the start', async () => {
+    await using cluster = new ArchivedCluster();
+    await cluster.add(await cluster.start(), 'a');
+    await cluster.stop('n1');
+    cluster.archive.refuses = () => true;
+    const lines: string[] = [];
+    const node = await cluster.start('n1', { log: (line: string) => void lines.push(line) });
+    await node.commands.add('b');
+    await cluster.stop('n1');
+    expect(lines.join()).to.include('the last entries may not be in the archive');
+  });
+
   it('stores a full segment before the next regular upload', async () => {
     await using cluster = new ArchivedCluster();
     const node = await cluster.start('n1', { backup: { ...cluster.backup, logInterval: 3_600_000 } });

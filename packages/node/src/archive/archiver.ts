@@ -72,6 +72,7 @@ interface MemberWork extends Work {
 }
 
 interface TermWork extends Work {
+  readonly history: string;
   readonly upload: LogUpload | undefined;
   readonly startedAt: number;
 }
@@ -125,31 +126,53 @@ export class Archiver {
   async close(): Promise<void> {
     clearInterval(this.#timer);
     this.#term?.stop.abort();
+    // The node may close before the first check of its era has begun or ended.
+    if (this.#host !== undefined && this.#isMemberStale(this.#host, this.#group)) this.#replaceMember(this.#host);
     const member = this.#member;
-    const history = member?.check.history;
-    const isSameEra = member?.key === historyOf(this.#host?.clusterId ?? '', member?.group.log.lastTerm ?? 0);
-    if (isSameEra && history !== undefined && this.#options.app.saveShards === undefined) {
-      const deps = { ...this.#depsOf(member.group, member.stop), history };
-      const upload = new LogUpload(deps, this.#tail);
-      let err: unknown = new Error('the archive responds too slowly');
-      const flushing = upload.flush(this.#term?.upload?.end).then(
-        () => (err = undefined),
-        (error: unknown) => (err = error),
-      );
-      const storing = flushing.then(() => this.#switchBackup.step(deps, upload.end !== undefined));
-      await waitAtMost(systemClock(), storing, FLUSH_TIMEOUT);
-      if (err !== undefined) this.#options.log.warn({ err }, 'the last entries may not be in the archive');
-    }
+    if (member !== undefined && this.#options.app.saveShards === undefined) await this.#flush(member);
     this.#switchBackup.drop();
     member?.stop.abort();
   }
 
+  async #flush({ group, stop, check }: MemberWork): Promise<void> {
+    let err: unknown = new Error('the archive responds too slowly');
+    const store = async (): Promise<void> => {
+      const history = await check.lookUpHistory();
+      if (history === undefined) return void (err = undefined);
+      const deps = { ...this.#depsOf(group, stop), history };
+      const upload = new LogUpload(deps, this.#tail);
+      const knownEnd = this.#term?.history === history ? this.#term.upload?.end : undefined;
+      err = await upload.flush(knownEnd).catch((error: unknown) => error);
+      await this.#switchBackup.step(deps, upload.end !== undefined);
+    };
+    await waitAtMost(
+      systemClock(),
+      store().catch((error: unknown) => (err = error)),
+      FLUSH_TIMEOUT,
+    );
+    if (err !== undefined) this.#options.log.warn({ err }, 'the last entries may not be in the archive');
+  }
+
+  #isMemberStale(host: RaftHost, group: RaftGroup | undefined): boolean {
+    return this.#member?.group !== group || this.#member?.key !== historyOf(host.clusterId, group?.log.lastTerm ?? 0);
+  }
+
+  /** The new check does not run yet. */
+  #replaceMember(host: RaftHost, origin?: Origin): void {
+    const group = this.#runningGroup;
+    this.#member?.stop.abort();
+    this.#member = group && this.#newMember(group, host.clusterId, origin);
+  }
+
+  get #runningGroup(): RaftGroup | undefined {
+    return this.#group?.failure === undefined ? this.#group : undefined;
+  }
+
   #update(host: RaftHost, origin: Origin | undefined): void {
-    const group = this.#group?.failure === undefined ? this.#group : undefined;
-    const era = historyOf(host.clusterId, group?.log.lastTerm ?? 0);
-    if (this.#member?.group !== group || this.#member?.key !== era) {
-      this.#member?.stop.abort();
-      this.#member = group && this.#checkMember(group, era, host.clusterId, origin);
+    const group = this.#runningGroup;
+    if (this.#isMemberStale(host, group)) {
+      this.#replaceMember(host, origin);
+      void this.#member?.check.run();
     }
     const member = this.#member;
     const { history, leaderTerm } = member?.check ?? {};
@@ -176,7 +199,7 @@ export class Archiver {
     return { archive, schedule, report: this.report, group, signal };
   }
 
-  #checkMember(group: RaftGroup, key: string, cluster: string, origin: Origin | undefined): MemberWork {
+  #newMember(group: RaftGroup, cluster: string, origin: Origin | undefined): MemberWork {
     const stop = new AbortController();
     const { stored, app, label, hasRandomId } = this.#options;
     const options = {
@@ -188,8 +211,7 @@ export class Archiver {
       hasRandomId,
     };
     const check = new MemberCheck(this.#depsOf(group, stop), options);
-    void check.run();
-    return { key, group, stop, check };
+    return { key: historyOf(cluster, group.log.lastTerm), group, stop, check };
   }
 
   #lead({ group, check }: MemberWork, history: string, key: string): TermWork {
@@ -220,7 +242,7 @@ export class Archiver {
       mayRollBack: () =>
         check.records.record?.isUpgraded !== false && group.configuration.clusterVersion < MERGES_SINCE,
     });
-    return { key, stop, upload, startedAt: performance.now() };
+    return { key, history, stop, upload, startedAt: performance.now() };
   }
 }
 

@@ -67,6 +67,18 @@ export class MemberCheck {
     this.history = this.#leaderTerm = undefined;
   }
 
+  /** `history`, or what the archive shows if no check has found it yet. It writes nothing. @throws {RaftError} */
+  async lookUpHistory(): Promise<string | undefined> {
+    if (this.history !== undefined) return this.history;
+    const { archive, group, signal } = this.#deps;
+    const { cluster, store } = this.#options;
+    const [term, stores] = [group.log.lastTerm, storesOf(group.configuration)];
+    if (!stores.includes(store)) return undefined;
+    const marked = await listMarked(archive, { cluster, term, stores }, signal);
+    const own = marked.findLast(({ era, hasMember }) => hasMember && era === eraOf(term));
+    return own?.id === this.#diverged ? undefined : own?.id;
+  }
+
   async #check(): Promise<void> {
     const { group, report } = this.#deps;
     const status = group.status();
