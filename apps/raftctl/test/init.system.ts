@@ -242,6 +242,14 @@ describe('raftctl init', () => {
       expect([code, err.includes('warning')]).to.deep.equal([0, false]);
     });
 
+    it('warns of a migration that has failed although the old version serves', async () => {
+      const problems: ProblemCheck[] = [{ name: 'migration', kind: 'migration', problem: () => 'it has failed' }];
+      await startWith(Object.fromEntries(IDS.map((id) => [id, { spool, problems }])));
+      const { code, err } = await cluster.ctl(['init', '--from', file]);
+      expect(code).to.equal(0);
+      expect(err).to.match(/warning: .*it has failed/);
+    });
+
     it('warns of the restore, not of migrations, if shards are missing at the timeout', async () => {
       await startRestoring(() => '0 of 2 shards');
       const { code, err } = await cluster.ctl(['init', '--from', file, '--timeout', '5000']);

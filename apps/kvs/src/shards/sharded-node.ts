@@ -227,7 +227,10 @@ export function composeSharded(
     notes: [...(quota.notes ?? []), maintenance.note, ...common.notes],
     checkStored: (stored) => folders.removeOthersThan(stored),
     failed: folders.damaged,
-    saveShards: (signal, options) => save({ ...options, signal, timeout: SHARD_TIMEOUT }),
+    async *saveShards(signal, options) {
+      await runtime.untilRestored(signal);
+      yield* save({ ...options, signal, timeout: SHARD_TIMEOUT });
+    },
     maxEntryBytes: maxValueBytes + REQUEST_OVERHEAD_BYTES,
     readYourWrites: true,
     clientMemory,

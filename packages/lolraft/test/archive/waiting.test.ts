@@ -1,5 +1,7 @@
 import { mkdirSync } from 'node:fs';
-import { byHand, waitingErrorProblem } from '@lolraft/raft-client/internal';
+import { byHand, phaseOf, waitingErrorProblem } from '@lolraft/raft-client/internal';
+import { requestRestore } from '@lolraft/raft-core/internal';
+import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { RaftClient, WsClientTransport } from '../../src/index.js';
@@ -34,6 +36,37 @@ describe('the status of a waiting node', () => {
     await cluster.add(await cluster.start(), 'a');
     await cluster.loseDisks();
     await expectWait(cluster, 'has a backup of this cluster', {});
+  });
+
+  it('says that it is starting while it receives a backup, and while it stores it', async () => {
+    await using cluster = await new ArchivedCluster().useMembers('n1');
+    await cluster.add(await cluster.start(), 'a');
+    await cluster.loseDisks();
+    const [backup] = await cluster.backups();
+    const address = cluster.members['n1']!;
+    const transport = new WsClientTransport();
+    const phases: string[] = [];
+    async function observe(): Promise<string> {
+      await using client = new RaftClient({ transport, endpoints: [address] });
+      return phaseOf({ error: await failure(client.status(address)) });
+    }
+    const snapshots = new MemorySnapshots();
+    const create = snapshots.create.bind(snapshots);
+    snapshots.create = async (...args) => {
+      snapshots.create = create;
+      phases.push(await observe());
+      return await create(...args);
+    };
+    const started = cluster.start('n1', { bootstrap: 'manual', backup: undefined, snapshots });
+    await until(async () => (await observe()) === 'waiting', 'n1 waits');
+    const connection = await transport.connect(address, {});
+    async function* bytes(): AsyncGenerator<Uint8Array> {
+      phases.push(await observe());
+      yield* cluster.archive.get(backup!.name);
+    }
+    await requestRestore(connection, {}, bytes()).finally(() => connection.close());
+    await (await started).commands.add('b');
+    expect(phases).to.deep.equal(['starting', 'starting']);
   });
 
   it('names the member that restoreIfEmpty waits for', async () => {

@@ -19,6 +19,7 @@ import { Archiver } from '../archive/archiver.js';
 import { openArchive } from '../archive/location.js';
 import type { CheckedBackup, RestoreOptions } from '../archive/options.js';
 import { renumber } from '../backup/renumber.js';
+import { WaitingListener } from './waiting-listener.js';
 import { RestoreFiles, type RestoreFilesOptions, type SearchArchives } from '../backup/restore-files.js';
 import { fileSpool, type OpenSent } from '../backup/spool.js';
 import { type ClusterRule, logWaiting, type Membership } from '../cluster/membership.js';
@@ -109,6 +110,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   const [group = DEFAULT_GROUP] = options.groups;
   let host: RaftHost | undefined;
   let files: RestoreFiles | undefined;
+  const listener = new WaitingListener();
   let opened: Awaited<ReturnType<typeof openArchive>> | undefined;
   try {
     const schedule = options.archive;
@@ -139,7 +141,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         signal,
       });
     const spool = spoolOf(options, files, opened?.archive);
-    const { membership, restore, origin } = await findStart(options, stored, files, spool, check);
+    const { membership, restore, origin } = await findStart(options, stored, { files, spool, check, listener });
     const composition = await options.compose(membership, restore);
     const { app } = composition;
     const placed = app.placedGroup?.bind(app);
@@ -156,6 +158,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       id,
       ...membership,
       ...composition.host,
+      transport: listener.handOverTo(composition.host.transport),
       autoRenew,
       ...(placed === undefined
         ? { groups: Object.fromEntries(options.groups.map((each) => [each, { ...app.group(groupId(each)), restore }])) }
@@ -198,7 +201,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     return running(host, group, stop, options);
   } catch (error) {
     await Promise.all(
-      [monitoring, security, ...(host ? [host] : [storage, snapshots])].map(async (each) => each?.close()),
+      [listener, monitoring, security, ...(host ? [host] : [storage, snapshots])].map(async (each) => each?.close()),
     );
     opened?.[Symbol.dispose]();
     await files?.clear();
@@ -227,13 +230,18 @@ interface Start {
   readonly origin: Origin | undefined;
 }
 
+interface StartParts {
+  readonly files: RestoreFiles;
+  readonly spool: BackupSpool | undefined;
+  readonly check: BootstrapCheck | undefined;
+  readonly listener: WaitingListener;
+}
+
 /** Finds the cluster in which the node starts, and the backup with which that begins. It may wait for both. */
 async function findStart(
   options: RunOptions,
   stored: StoredState,
-  files: RestoreFiles,
-  spool: BackupSpool | undefined,
-  check: BootstrapCheck | undefined,
+  { files, spool, check, listener }: StartParts,
 ): Promise<Start> {
   const { id, cluster, storage, clients, credential, backup, log, signal } = options;
   const [group = DEFAULT_GROUP] = options.groups;
@@ -246,7 +254,11 @@ async function findStart(
   const transport = options.waitingTransport;
   const store = classifyStore(stored);
   const wait = { id, group, storage, clients, credential, restore: given, spool, signal, transport };
-  const plan = await followStartPlan(cluster, { ...wait, store, configured, archive: check }, log);
+  const plan = await followStartPlan(
+    cluster,
+    { ...wait, store, configured, archive: check, keepListening: listener.keep },
+    log,
+  );
   const { membership, restore } = plan;
   const isEmpty = store.kind === 'empty';
   // A member that a bootstrap record names takes part in the restore, even if another member has written the record.

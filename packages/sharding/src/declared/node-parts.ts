@@ -103,6 +103,7 @@ export function nodeParts<A extends DeclaredApp>(
       return {
         ...shardComposition(runtime, 'text'),
         async *saveShards(signal, { onSaved } = {}) {
+          await runtime.untilRestored(signal);
           await using shards = new ShardClient({ transport, credential, endpoints: runtime.endpoints });
           yield* saveBackup(shards, { signal, timeout: SHARD_TIMEOUT, onSaved });
         },

@@ -7,6 +7,7 @@ import {
   type RaftHost,
   systemClock,
   UnavailableError,
+  waitFor,
 } from '@lolraft/raft-core';
 import { type ClusterReport, problemLine, type StatusSource } from '@lolraft/raft-client/internal';
 import { because, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
@@ -172,6 +173,13 @@ export class ShardRuntime implements AsyncDisposable {
     const progress = this.#apps.get(this.#options.first ?? 'main')?.holdings.standing().restoreProgress;
     if (progress !== undefined) return `${progress.done} of ${progress.total} shards are restored: wait for the others`;
     return this.directory?.recent.isRestoring === true ? 'shards are being restored: wait' : undefined;
+  }
+
+  /** @internal A scheduled backup waits for this, or it would report the missing shards as a failure. Never rejects. */
+  async untilRestored(signal: AbortSignal): Promise<void> {
+    const { clock = systemClock(), times } = this.#options;
+    while (this.restoreProblem !== undefined && !signal.aborted)
+      await waitFor(clock, times?.interval ?? COORDINATOR_TIMES.interval, signal);
   }
 
   /** @internal How many split keys a restored backup brings. Infinity if it is staged: it allows no others. */

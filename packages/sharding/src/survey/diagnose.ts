@@ -100,8 +100,10 @@ function outageAdvice(health: ServiceHealth, ids: readonly (string | undefined)[
   const groups = health.groups.filter(({ id }) => affected.has(id));
   if (downHosts(health).length > 0)
     return 'start the hosts that are down. A group with a majority elects a leader within seconds';
-  return majorityProblems({ ...health, groups }).length > 0
-    ? 'all hosts are up, but too few have the data: see "no majority"'
+  if (majorityProblems({ ...health, groups }).length > 0)
+    return 'all hosts are up, but too few have the data: see "no majority"';
+  return health.map.isRestoring === true
+    ? 'wait for the end of the restore'
     : 'all hosts are up. If that lasts, read their logs, and check the network between them';
 }
 

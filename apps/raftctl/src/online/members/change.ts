@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT, wholeNumber } from '@lolraft/cli';
 import { groupsText, progressText } from '@lolraft/raft-client/internal';
+import { progressOn } from './progress.js';
 import {
   type Configuration,
   DeadlineExceededError,
@@ -102,7 +103,7 @@ export async function makeChange(
     );
   const inMain = others === undefined ? expected : await changeOtherGroups(call, changes, others, { force, expected });
   const watching = new AbortController();
-  const watch = call.json || !terminal.isWatched ? undefined : showProgress(call, changes, watching.signal);
+  const watch = call.json ? undefined : showProgress(call, changes, watching.signal);
   try {
     const { index } = await client.changeMembership(changes, {
       force,
@@ -153,14 +154,14 @@ async function explainTimeout(call: OnlineCall, changes: readonly MemberChange[]
 }
 
 async function showProgress(call: OnlineCall, changes: readonly MemberChange[], signal: AbortSignal): Promise<void> {
-  const { terminal } = call;
+  const show = progressOn(call.terminal);
   for (;;) {
     const line = await progress(call, changes, signal);
     if (signal.aborted) break;
-    terminal.progress(line);
+    show(line);
     await sleep(INTERVAL_MS, undefined, { signal }).catch(() => undefined);
   }
-  terminal.progress(undefined);
+  show(undefined);
 }
 
 /** Ignores a failed status request: the change reports its own errors. */

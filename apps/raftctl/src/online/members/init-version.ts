@@ -65,7 +65,10 @@ async function raise(groups: readonly Group[], limit: number): Promise<InitVersi
     });
   const clusterVersion = Math.max(lowest, wanted);
   const consequence = clusterVersion > 1 ? ': older builds, which lack that version, cannot join' : '';
-  return { clusterVersion, lines: [`it has cluster version ${clusterVersion}${consequence}`] };
+  const lines = [`it has cluster version ${clusterVersion}${consequence}`];
+  if (clusterVersion > limit)
+    lines.push('its app has raised it beyond --cluster-version: see docs/reference/versions.md');
+  return { clusterVersion, lines };
 }
 
 /** An interrupted command leaves a cluster that the next one cannot tell from one that must keep its rollback. */

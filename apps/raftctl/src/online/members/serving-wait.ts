@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Terminal } from '@lolraft/cli';
 import { MAX_LOAD_STALL, type Observation, phaseOf, progressText } from '@lolraft/raft-client/internal';
 import { RETRY_MS } from './cluster-init.js';
+import { progressOn } from './progress.js';
 
 export interface ObservedMember extends Observation {
   readonly id: string;
@@ -36,6 +37,7 @@ export async function awaitServing<R extends Round>(
 ): Promise<R> {
   let activeAt = performance.now();
   let shown = '';
+  const show = progressOn(terminal);
   try {
     for (;;) {
       const round = await survey();
@@ -48,7 +50,7 @@ export async function awaitServing<R extends Round>(
       if (isInstalling || (line !== '' && line !== shown)) activeAt = now;
       const isLoading = members.some((member) => phaseOf(member, index) === 'loading');
       const timeout = Math.max(idleTimeout, isLoading ? MAX_LOAD_STALL : 0);
-      if (line !== shown) terminal.progress(line || undefined);
+      if (line !== shown || !terminal.isWatched) show(line || undefined);
       shown = line;
       if (now >= Math.min(deadline, activeAt + timeout)) return round;
       await sleep(RETRY_MS);

@@ -17,14 +17,16 @@ function isBehindProxy(members: readonly Member[], endpoints: readonly string[])
   );
 }
 
-/** `problem` says why `status` would fail. With shards, a host surveys the others, so a proxy hides none. */
+/** `problem` is what the user must know of. With shards, a host surveys the others, so a proxy hides none. */
 async function surveyStatus(call: OnlineCall): Promise<Round & { readonly problem: string | undefined }> {
   try {
     const { nodes, shards, problems } = await statusOf(call);
     const { members } = diagnose(nodes.answers);
     const isHidden = shards === undefined && isBehindProxy(members, call.endpoints);
-    const problem = isHidden ? undefined : problems.find(failsStatus)?.text;
-    return { isDone: problem === undefined, members, problem };
+    const failing = isHidden ? undefined : problems.find(failsStatus);
+    // The old version of the app serves, so this fails no status. But it is not what a restore has announced.
+    const failedMigration = problems.find(({ kind }) => kind === 'migration');
+    return { isDone: failing === undefined, members, problem: (failing ?? failedMigration)?.text };
   } catch (error) {
     // The cluster exists by now, so the command must not fail.
     if (error instanceof RaftError) return { isDone: false, members: [], problem: error.message };

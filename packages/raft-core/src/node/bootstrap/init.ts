@@ -75,6 +75,11 @@ export interface InitOptions {
   readonly spool?: BackupSpool | undefined;
   /** @internal */
   readonly hooks?: InitHooks | undefined;
+  /**
+   * @internal Takes over the transport if the host has to store a backup first. The transport responds that the node
+   * is starting, and must be closed before the host listens.
+   */
+  readonly keepListening?: ((transport: Transport) => void) | undefined;
   /** Called once the node listens, if it has to wait and no member has a cluster. */
   readonly onWaiting?: (() => void) | undefined;
   /**
@@ -102,6 +107,7 @@ const INIT_OPTIONS: OptionNames<InitOptions> = {
   restore: true,
   spool: true,
   hooks: true,
+  keepListening: true,
   onWaiting: true,
   onRefused: true,
   signal: true,
@@ -168,6 +174,8 @@ class InitWaiter {
   /** The requests that are under way, or have created the cluster: one `Restore`, or any number of `Init`. */
   readonly #running: ('Init' | 'Restore')[] = [];
   #restoring: Promise<unknown> | undefined;
+  /** Whether the wait has ended, and `keepListening` has the transport. */
+  #isKept = false;
 
   constructor(options: InitOptions, clock: Clock, own: WaitingNode) {
     this.#options = options;
@@ -177,7 +185,7 @@ class InitWaiter {
   }
 
   async run(store: StoreId): Promise<Initialized> {
-    const { signal, members, onRefused } = this.#options;
+    const { signal, members, onRefused, restore, keepListening } = this.#options;
     let { onWaiting } = this.#options;
     const abort = (): void => this.#end.abort();
     const transport = await this.#options.transport();
@@ -205,11 +213,13 @@ class InitWaiter {
       }
       // The response to `Init` leaves first.
       await waitFor(this.#clock, 0);
+      this.#isKept = keepListening !== undefined && (this.#result.restore ?? restore) !== undefined;
+      if (this.#isKept) keepListening?.(transport);
       return this.#result;
     } finally {
       stopListening();
       abort();
-      await transport.close();
+      if (!this.#isKept) await transport.close();
       // The check of a backup may use the app, which the host is about to start.
       await Promise.allSettled([this.#restoring]);
     }
@@ -244,6 +254,11 @@ class InitWaiter {
     const { clusterId: wanted, members } = this.#options;
     const mounts = new Mounts([this.#service()]);
     const waiting = (): RaftError => {
+      if (this.#isKept || this.#running[0] === 'Restore')
+        return because(
+          'STARTING',
+          new UnavailableError(`${id} restores a backup: the node is starting`, 'not_applied'),
+        );
       const text = `${id} has no cluster yet, and waits to be initialized`;
       const [[peer, refusal] = []] = this.#refusals;
       const message =
@@ -277,11 +292,11 @@ class InitWaiter {
         onPeerDown: ({ node }) => this.#connected.delete(node),
         onDialledByOtherCluster: (node, address) => this.#dialledBy(node, address),
         onCall: (request, context) =>
-          request.type === 'invoke' && request.service === INIT_SERVICE
+          request.type === 'invoke' && request.service === INIT_SERVICE && !this.#isKept
             ? mounts.call(request, context)
             : Promise.reject(waiting()),
         onDuplex: (request, messages, context) => {
-          if (request.service !== INIT_SERVICE) throw waiting();
+          if (request.service !== INIT_SERVICE || this.#isKept) throw waiting();
           return mounts.duplex(request, messages, context);
         },
         onStream: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(waiting()) }) }),
