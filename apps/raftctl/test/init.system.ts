@@ -242,6 +242,19 @@ describe('raftctl init', () => {
       expect([code, err.includes('warning')]).to.deep.equal([0, false]);
     });
 
+    it('shows the steps of the node that has the backup, and that it cannot be reached', async () => {
+      const terminal = testTerminal();
+      const shows = (text: string) => until(() => terminal.progressed.some((line) => line.includes(text)), text);
+      const store: BackupSpool['store'] = async (bytes, warn) => {
+        const source = await spool.store(bytes, warn);
+        await shows('n1 restores a backup, replaying');
+        return source;
+      };
+      const startsHost = shows('mem:n1').then(() => true);
+      await startWith({ n1: { spool: { ...spool, store, step: () => 'replaying' }, startsHost } });
+      expect((await cluster.ctl(['init', '--from', file], terminal)).code).to.equal(0);
+    });
+
     it('warns of a migration that has failed although the old version serves', async () => {
       const problems: ProblemCheck[] = [{ name: 'migration', kind: 'migration', problem: () => 'it has failed' }];
       await startWith(Object.fromEntries(IDS.map((id) => [id, { spool, problems }])));

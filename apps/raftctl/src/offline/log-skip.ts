@@ -68,7 +68,9 @@ export async function logSkip(call: Call<SkipFlags>, directory: string, indexTex
   // This call changes no entry: the storage checks that the index is replaceable before any report is cleared.
   await format.replaceEntry(directory, stored, index, async (entry) => {
     if (entry.kind !== EntryKind.Command)
-      throw new InvalidArgumentError(`entry ${index} is a ${kindName(entry.kind)}: only a command can be skipped`);
+      throw new InvalidArgumentError(
+        `entry ${index} is a ${kindName(entry.kind)}: only a command can be skipped, and it then becomes a no-op`,
+      );
     const packed = EntryBatch.pack(index, entry.term, entry.time, [entry]);
     if (checksum !== undefined && packed.checksum(index) !== checksum) throw otherChecksumError(group, index);
     await writeBackup(backup, packed.bytes);

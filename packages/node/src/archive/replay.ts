@@ -69,7 +69,9 @@ export async function replayBundle(
   const shown = (step: string, chunks: Parameters<typeof counted>[0]): AsyncIterable<Uint8Array> =>
     counted(chunks, (bytes) => {
       signal.throwIfAborted();
-      onProgress(`${step}: ${sizeText(bytes)} of about ${sizeText(bundle.backupBytes)}`);
+      // The replayed state may be much larger than its backup.
+      const total = bytes > bundle.backupBytes ? '' : ` of about ${sizeText(bundle.backupBytes)}`;
+      onProgress(`${step}: ${sizeText(bytes)}${total}`);
     });
   async function* read(): AsyncGenerator<Uint8Array, void> {
     yield* shown('loading the backup', (await openResource(bundle.backup())).state);

@@ -177,6 +177,11 @@ export class RestoreFiles {
     ).unref();
   };
 
+  /** The last text of `progress`. */
+  get step(): string {
+    return this.#step;
+  }
+
   /** The restore waits for something else, so there is no progress to log. */
   pause(): void {
     clearInterval(this.#timer);

@@ -24,6 +24,7 @@ export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool 
         throw error instanceof Error ? Object.assign(error, { message: renamed(error.message) }) : error;
       }
     },
+    step: () => files.step,
     clear: () => files.clear(),
   };
 }

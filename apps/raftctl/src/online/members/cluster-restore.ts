@@ -4,17 +4,23 @@ import {
   DeadlineExceededError,
   IdentityMismatchError,
   RaftError,
+  systemClock,
   UnavailableError,
+  waitFor,
 } from '@lolraft/raft-core';
+import { hasReason } from '@lolraft/raft-core/client/internal';
 import { diagnose, phaseOf, statusesOf } from '@lolraft/raft-client/internal';
 import { checkAdmits, requestRestore, type RestoreResult, type WaitingNode } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { ClusterInit, INIT_TIMEOUT, type InitResult, isInterrupted } from './cluster-init.js';
 import { awaitServing, type Round } from './serving-wait.js';
+import { progressOn } from './progress.js';
 import { START_TIME } from './starting-members.js';
 
 /** A node does not respond while it stores the backup. That may take this many times as long as it took to send. */
 const IMPORT_FACTOR = 10;
+/** Milliseconds between two requests for the step of a restore. */
+const STEP_INTERVAL = 1_000;
 /** The name of the check that a host of shards fails while a backup is restored shard by shard. */
 const RESTORE_CHECK = 'restore';
 
@@ -59,7 +65,7 @@ export class ClusterRestore {
       await this.#init.createWith({
         canRetry: () => this.#startedAt === undefined,
         send: async (address, node, connection, options) => {
-          created = { address, node, result: await this.#send(node, connection, options) };
+          created = { address, node, result: await this.#send(address, node, connection, options) };
         },
       });
       const holders = this.#init.holders.join(', ') || 'a host with shards';
@@ -83,8 +89,27 @@ export class ClusterRestore {
     if (!this.#call.json) this.#call.terminal.note(`raftctl: ${text}`);
   }
 
-  async #send(node: WaitingNode, connection: ClientConnection, options: CallOptions): Promise<RestoreResult> {
+  /** Shows what the node does with the backup once it has all of it, until `signal` fires. Never rejects. */
+  async #showSteps(address: string, signal: AbortSignal): Promise<void> {
+    const show = progressOn(this.#call.terminal);
+    while (!signal.aborted) {
+      const request = this.#isSent ? this.#call.client.status(address, { signal }) : undefined;
+      // The restore reports its own errors.
+      const step = await request?.then(() => undefined, stepIn);
+      if (step !== undefined && !signal.aborted) show(step);
+      await waitFor(systemClock(), STEP_INTERVAL, signal);
+    }
+  }
+
+  async #send(
+    address: string,
+    node: WaitingNode,
+    connection: ClientConnection,
+    options: CallOptions,
+  ): Promise<RestoreResult> {
     checkAdmits(node, true);
+    const sent = new AbortController();
+    const showing = this.#showSteps(address, sent.signal);
     try {
       return await requestRestore(connection, { ...options, signal: this.#signal }, this.#read(node));
     } catch (error) {
@@ -96,6 +121,9 @@ export class ClusterRestore {
         this.#isSent ? 'unknown' : 'not_applied',
         error,
       );
+    } finally {
+      sent.abort();
+      await showing;
     }
   }
 
@@ -158,7 +186,11 @@ export class ClusterRestore {
       const isCertain = status?.lastMigration !== undefined || performance.now() - this.#unfitSince >= START_TIME;
       if (isCertain) throw failedMigration(result, leader);
     }
-    const progress = status?.problems?.find(({ name, kind }) => name === RESTORE_CHECK && kind === 'migrating')?.text;
+    const [failure] = responses.flatMap((each) => ('error' in each && each.endpoint === address ? each.error : []));
+    const progress =
+      status === undefined
+        ? failure?.message
+        : status.problems?.find(({ name, kind }) => name === RESTORE_CHECK && kind === 'migrating')?.text;
     const { members } = diagnose(responses);
     return { isDone: leader !== undefined && phase === 'serving', members, leader, progress };
   }
@@ -171,6 +203,11 @@ export class ClusterRestore {
         'not_applied',
       );
   }
+}
+
+/** What a node says of its restore in the error of any call. */
+function stepIn(error: unknown): string | undefined {
+  return error instanceof RaftError && hasReason(error, 'STARTING') ? error.message : undefined;
 }
 
 function unserved({ clusterId }: RestoreResult): string {

@@ -67,7 +67,7 @@ async function raise(groups: readonly Group[], limit: number): Promise<InitVersi
   const consequence = clusterVersion > 1 ? ': older builds, which lack that version, cannot join' : '';
   const lines = [`it has cluster version ${clusterVersion}${consequence}`];
   if (clusterVersion > limit)
-    lines.push('its app has raised it beyond --cluster-version: see docs/reference/versions.md');
+    lines.push('its app or another command has raised it beyond --cluster-version: see docs/reference/versions.md');
   return { clusterVersion, lines };
 }
 

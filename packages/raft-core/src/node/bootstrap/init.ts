@@ -254,11 +254,7 @@ class InitWaiter {
     const { clusterId: wanted, members } = this.#options;
     const mounts = new Mounts([this.#service()]);
     const waiting = (): RaftError => {
-      if (this.#isKept || this.#running[0] === 'Restore')
-        return because(
-          'STARTING',
-          new UnavailableError(`${id} restores a backup: the node is starting`, 'not_applied'),
-        );
+      if (this.#isKept || this.#running[0] === 'Restore') return this.#restoringError();
       const text = `${id} has no cluster yet, and waits to be initialized`;
       const [[peer, refusal] = []] = this.#refusals;
       const message =
@@ -302,6 +298,12 @@ class InitWaiter {
         onStream: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(waiting()) }) }),
       },
     );
+  }
+
+  #restoringError(): RaftError {
+    const step = this.#options.spool?.step?.() ?? '';
+    const text = `${this.#own.id} restores a backup${step === '' ? '' : `, ${step}`}`;
+    return because('STARTING', new UnavailableError(text, 'not_applied'));
   }
 
   /** Why this node neither joins nor creates a cluster. Undefined if it only waits for `init`. */

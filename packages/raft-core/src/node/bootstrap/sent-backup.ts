@@ -21,6 +21,8 @@ export interface BackupSpool {
    * depend on that, so an interrupted restore can be repeated.
    */
   readonly renumber?: ((source: RestoreSource) => Promise<RestoreSource>) | undefined;
+  /** The present step of the restore, for those who call the node. */
+  readonly step?: (() => string) | undefined;
   /** Deletes what `store` has written. */
   clear(): Promise<void>;
 }
@@ -76,7 +78,9 @@ export async function receiveBackup(
  */
 export function checkAdmits({ id, running, acceptsBackup, restored }: WaitingNode, isRestore: boolean): void {
   if (running === 'Restore' || (isRestore && running !== undefined))
-    throw new InvalidArgumentError(`another command is initializing the cluster at ${id}: wait for its result`);
+    throw new InvalidArgumentError(
+      `another command is initializing the cluster at ${id}: wait for its result. If that fails too, repeat one`,
+    );
   if (isRestore && restored !== '')
     throw new InvalidArgumentError(`${id} was started with a backup to restore: start it without, or send none`);
   if (isRestore && acceptsBackup !== true)
