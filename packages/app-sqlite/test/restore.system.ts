@@ -1,4 +1,4 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { mock } from 'node:test';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -10,6 +10,9 @@ import { Cluster, failure, raftctl } from './support/cluster.js';
 /** More than one chunk of a backup's file. */
 const FILL = `${numbers(3_000)} INSERT INTO t (v) SELECT format('%0300d', i) FROM n`;
 const ALL = 'SELECT id, v FROM t ORDER BY v';
+const SECRET = 'a deleted secret';
+/** Rows of the backup that the log deletes or changes: some between others, and some that fill their own pages. */
+const SECRET_ROWS = 'id % 7 = 0 OR id % 11 = 0 OR id BETWEEN 1000 AND 1200';
 
 /** The databases in a node's directory. */
 function databases(folder: string): string[] {
@@ -26,10 +29,13 @@ describe('a restore on SQLite', function () {
   before(async () => {
     old = await Cluster.of(1);
     [archive, backup] = [old.path('archive'), old.path('backup')];
-    await (await old.start('n1')).commands.sql(FILL);
+    const first = await old.start('n1');
+    await first.commands.sql(FILL);
+    await first.commands.sql(`UPDATE t SET v = v || '${SECRET}' WHERE ${SECRET_ROWS}`);
     const node = await old.start('n1', { backup: { to: archive, logInterval: 20 } });
     await until(() => raftctl('archive', 'verify', archive).then(Boolean, () => false), 'the first backup');
-    await node.commands.later({ now: 'DELETE FROM t WHERE id % 7 = 0', then: 'SELECT 1' });
+    await node.commands.sql("UPDATE t SET v = 'changed ' || id WHERE id % 11 = 0");
+    await node.commands.later({ now: `DELETE FROM t WHERE v LIKE '%${SECRET}'`, then: 'SELECT 1' });
     rows = await node.queries.read(ALL);
     await raftctl('snapshot', 'save', backup, '--endpoints', node.raft.address);
     await old.stop('n1');
@@ -58,6 +64,14 @@ describe('a restore on SQLite', function () {
       expect(builds.callCount()).to.equal(1);
       expect(databases(cluster.path('n1'))).to.deep.equal(['state/main/app.db']);
     });
+
+  it('leaves no bytes of the rows that the log of its archive has deleted or changed', async () => {
+    await using cluster = await Cluster.of(1);
+    await cluster.start('n1', { restore: { from: archive } });
+    await cluster.stop('n1');
+    const hasSecret = (each: Cluster): boolean => readFileSync(each.path('n1', 'state/main/app.db')).includes(SECRET);
+    expect([old, cluster].map(hasSecret)).to.deep.equal([true, false]);
+  });
 
   it('leaves no database if it is refused after its trial', async () => {
     await using cluster = await Cluster.of(1);

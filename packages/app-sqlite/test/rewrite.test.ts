@@ -6,6 +6,7 @@ import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { Connection } from '../src/sql/binding.js';
 import { loadBinding } from '../src/sql/load-binding.js';
+import { copyLiveRows } from '../src/store/copy-live-rows.js';
 import { dump } from '../src/store/dump.js';
 import { createRecords } from '../src/store/records.js';
 import { rewrite } from '../src/store/rewrite.js';
@@ -58,6 +59,21 @@ describe('the rewrite of a database', function () {
     await erase();
     expect(db.all('SELECT bytes FROM _lol_responses')).to.deep.equal([['needed']]);
     expect(() => db.exec('DELETE FROM b')).to.throw('watched');
+  });
+
+  it('into a new file for a restore keeps the snapshot, and no responses or deleted rows', async () => {
+    db.exec(`CREATE TABLE a (v); CREATE INDEX i ON a (date(v)); CREATE VIEW w AS SELECT 1;
+      CREATE VIRTUAL TABLE f USING fts5(v); CREATE TABLE b (id INTEGER PRIMARY KEY AUTOINCREMENT, g AS (-id) STORED);
+      INSERT INTO a VALUES ('x'), ('${TEXT}'), ('y'); DELETE FROM a WHERE rowid = 2; INSERT INTO f SELECT v FROM a;
+      INSERT INTO b DEFAULT VALUES; INSERT INTO _lol_responses VALUES (5, '${TEXT}', 0)`);
+    const snapshot = (): string => Buffer.concat([...dump(db, 'snapshot')]).toString();
+    const [before, copy] = [snapshot(), path.join(folder, 'copy.db')];
+    db.close();
+    await copyLiveRows(module, file, copy);
+    db = new Connection(module, copy);
+    expect(readFileSync(copy).includes(TEXT)).to.equal(false);
+    expect(snapshot()).to.equal(before);
+    expect(db.all('PRAGMA integrity_check')).to.deep.equal([['ok']]);
   });
 
   it('removes deleted words from an FTS5 index whose last levels are empty', async () => {

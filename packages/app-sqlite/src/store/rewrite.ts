@@ -32,10 +32,7 @@ export async function rewrite(
     deleteCopy(file);
     original.run('VACUUM INTO ?', copyOf(file));
     copy = new Connection(module, copyOf(file), 'load');
-    copy.exec(WITHOUT_JOURNAL);
-    restoreSchemaOrder(original, copy);
-    if (rowidRanges(copy) !== rowidRanges(original))
-      throw new UnavailableError('this SQLite changes rowids in a copy: use another binding', 'not_applied');
+    finishCopy(original, copy);
     throwIfAborted();
     const version = schemaVersion(original);
     await copy.copyOver(module, file);
@@ -48,6 +45,14 @@ export async function rewrite(
     original.close();
     deleteCopy(file);
   }
+}
+
+/** Makes a result of VACUUM INTO equal to its original for a replica. It takes no long step. */
+export function finishCopy(original: Connection, copy: Connection): void {
+  copy.exec(WITHOUT_JOURNAL);
+  restoreSchemaOrder(original, copy);
+  if (rowidRanges(copy) !== rowidRanges(original))
+    throw new UnavailableError('this SQLite changes rowids in a copy: use another binding', 'not_applied');
 }
 
 /** See `objectsOf`. */

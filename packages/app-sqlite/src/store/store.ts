@@ -15,6 +15,7 @@ import { Connection } from '../sql/binding.js';
 import { asAppError, asStorageError, isBusy, isDamage, WITHOUT_PEER } from '../sql/errors.js';
 import { ensureTemporaryFolder } from '../sql/temporary-files.js';
 import { Writer } from '../sql/writer.js';
+import { copyLiveRows } from './copy-live-rows.js';
 import { dump, DumpReader, WITHOUT_JOURNAL } from './dump.js';
 import { deleteCopy, Folder } from './folder.js';
 import { ALLOW_SHRINKING } from './free-pages.js';
@@ -24,7 +25,6 @@ import {
   checkInternalTables,
   createRecords,
   createRecordsInSteps,
-  deleteResponses,
   newPosition,
   readRecordsInSteps,
   type Records,
@@ -213,9 +213,8 @@ export class Store {
       add: (items) => reader?.add(items),
       finish: async (meta, tasks) => {
         const position = newPosition();
-        // A database that has the rows also has the tasks. Its responses belong to another log.
-        if (hasRows) deleteResponses(connection, Number.MAX_SAFE_INTEGER);
-        else {
+        // A database that has the rows also has the tasks.
+        if (!hasRows) {
           const steps = createRecordsInSteps(connection, tasks);
           await this.#inSlices(() => steps.next());
         }
@@ -270,7 +269,12 @@ export class Store {
   async closeAndMove(file: string): Promise<boolean> {
     const isUsable = this.file !== undefined && this.#failure === undefined;
     await this.close();
-    return isUsable && (await this.#folder?.moveTo(file)) === true;
+    if (!isUsable || this.#folder === undefined) return false;
+    if (this.position.index === 0) return await this.#folder.moveTo(file);
+    // Commands have run since the install. Their responses, and the rows that they have deleted, must not stay.
+    await copyLiveRows(this.#module, this.#folder.database, file);
+    await this.#folder.deleteDatabase();
+    return true;
   }
 
   /** Waits for the present `migration`. @throws {ClosedError} if `close` has ended it. */

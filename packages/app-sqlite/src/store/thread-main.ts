@@ -95,6 +95,10 @@ async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
     return [];
   }
   const [connection, functions] = open();
+  if ('copyTo' in request) {
+    connection.run('VACUUM INTO ?', request.copyTo);
+    return [];
+  }
   if ('finish' in request) {
     // A new worker has replaced a failed one. It must not store the records of migrations that it has not run.
     if (!connection.inTransaction) throw new Error('the transaction of the migration has ended with its thread');

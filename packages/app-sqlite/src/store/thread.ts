@@ -43,6 +43,7 @@ export type MigrationRequest =
   | { readonly load: 'trial' }
   | { readonly trial: Trial }
   | { readonly rewrite: Rewrite }
+  | { readonly copyTo: string }
   | { readonly replay: RecordedMigrations }
   | { readonly finish: readonly BoundStatement[] };
 

@@ -158,7 +158,10 @@ export interface Engine {
   load(snapshot: StoredSnapshot): Promise<DatabaseLoader>;
   /** Continues without a database. An existing file is kept under another name. */
   clear(): Promise<void>;
-  /** Closes the database, and moves it to `file`. @returns false if there is no database that one file holds. */
+  /**
+   * Closes the database, and moves it to `file`. That has no responses, and no bytes of deleted rows.
+   * @returns false if there is no database that one file holds.
+   */
   closeAndMove(file: string): Promise<boolean>;
   close(): Promise<void>;
 }

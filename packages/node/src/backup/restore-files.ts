@@ -119,6 +119,8 @@ export class RestoreFiles {
         const instance = await openApp(scratch);
         try {
           await replayBundle(bundle, instance.app, replayed, { ...options, onProgress: progress });
+          // `keep` may need the space for a copy of the app's files.
+          await rm(file);
           await instance.keep?.({ read: () => scanState(replayed) });
         } finally {
           await instance.close();

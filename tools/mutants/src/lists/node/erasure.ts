@@ -17,6 +17,7 @@ export const ERASURE: readonly Mutant[] = [
     'void restoreSchemaOrder;',
   ),
   sqlite('a-rewrite-drops-needed-responses', KEPT, 'store/rewrite', 'request.checkpoint)', 'request.checkpoint + 1)'),
+  sqlite('a-restore-keeps-deleted-rows', ERASED, 'store/store', 'position.index === 0', 'position.index >= 0'),
   sqlite('a-rewrite-keeps-delete-markers', ERASED, 'sql/merge-full-text', 'count?.[0] !== 1', 'count?.[0] !== -1'),
   mutantsOf('packages/storage-wal/src')(
     'an-erasure-keeps-the-last-segment',
