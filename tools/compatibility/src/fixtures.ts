@@ -8,6 +8,8 @@ export const FIXTURES = path.join(ROOT, 'tools/compatibility/fixtures');
 
 /** Folders with data and backups in the formats of these cluster versions, from before their first release. */
 export const UNRELEASED = ['version-9', 'version-10'];
+/** The folder with the data of a service that was stopped while it restored a backup shard by shard. */
+export const STAGED = 'staged-backup';
 
 /** The released commits whose fixtures include `part`. Each has a folder of its name. */
 export function releases(part = '.'): string[] {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Cluster } from '../../src/cluster.js';
-import { recordings, releases, ROOT, UNRELEASED } from '../../src/fixtures.js';
+import { recordings, releases, ROOT, STAGED, UNRELEASED } from '../../src/fixtures.js';
 import { type Service, serviceNamed } from '../../src/services.js';
 
 export type Tier = 'system' | 'release';
@@ -31,7 +31,7 @@ const outcome = (service: Service): string =>
   `with all its data, ${service.finish === undefined ? '' : 'runs its pending work, '}and takes a write`;
 
 export function describeData(tier: Tier): void {
-  for (const release of [...releases('data'), ...UNRELEASED])
+  for (const release of [...releases('data'), ...UNRELEASED, STAGED])
     describe(`data directories of ${release}`, () => {
       for (const { name, file } of recordings(release, 'data')) {
         if (tierOf(file) !== tier) continue;
