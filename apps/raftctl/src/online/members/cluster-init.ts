@@ -1,5 +1,4 @@
-import { setTimeout as sleep } from 'node:timers/promises';
-import { withAdvice, statusesOf } from '@lolraft/raft-client/internal';
+import { diagnose, withAdvice, statusesOf } from '@lolraft/raft-client/internal';
 import { type NodeResponse, survey } from '@lolraft/cli';
 import { RaftClient } from '@lolraft/raft-client';
 import {
@@ -16,12 +15,11 @@ import { describeWaitingNode, requestInit, restoreConflict, type WaitingNode } f
 import type { OnlineCall } from '../../command.js';
 import { isGroupElsewhere } from '../find-groups.js';
 import { locateGroup } from '../shards/group-hosts.js';
+import { awaitServing, type ObservedMember } from './serving-wait.js';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Milliseconds for the whole command, unless --timeout is given. */
 export const INIT_TIMEOUT = 30_000;
-/** Milliseconds between two tries. */
-export const RETRY_MS = 200;
 /** Milliseconds within which a first election is normal. */
 const ELECTION_TIME = 5_000;
 
@@ -63,6 +61,7 @@ export class ClusterInit {
   #hasNoted = false;
   /** Whether a node of the new cluster lacks its app's first state, for which `status` would fail. */
   #isMigrating = false;
+  #members: readonly ObservedMember[] = [];
   /** The nodes at which the last search has found a cluster. */
   holders: readonly string[] = [];
 
@@ -75,29 +74,41 @@ export class ClusterInit {
   async run(): Promise<InitResult> {
     let problemSince: number | undefined;
     const request = { send: this.#request.bind(this), canRetry: () => true };
-    for (;;) {
+    const isServing = (): boolean => this.#result?.leader !== undefined && !this.#isMigrating;
+    await this.#until(async () => {
       // A last search follows the timeout, because a request may have been under way.
       const isLast = this.#signal.aborted;
       await this.#findCluster();
-      if (this.#result?.leader !== undefined && !this.#isMigrating) return this.#result;
-      if (isLast) return this.#afterTimeout();
-      if (this.#result === undefined && !this.#hasMap) await this.#send(request);
+      if (isServing() || isLast) return true;
+      if (!this.#exists) await this.#send(request);
       problemSince = this.#result === undefined ? undefined : (problemSince ?? performance.now());
-      const isDue = problemSince === undefined || performance.now() - problemSince >= ELECTION_TIME;
-      if (isDue) this.#noteProblem();
-      await sleep(RETRY_MS);
-    }
+      if (problemSince === undefined || performance.now() - problemSince >= ELECTION_TIME) this.#noteProblem();
+      return false;
+    });
+    return this.#result !== undefined && isServing() ? this.#result : this.#afterTimeout();
   }
 
   /** Resolves once a member has accepted the request, or a cluster is found. */
-  async createWith(request: InitRequest): Promise<void> {
-    for (;;) {
+  createWith(request: InitRequest): Promise<void> {
+    return this.#until(async () => {
       await this.#findCluster();
-      if (this.#result !== undefined || this.#hasMap || (await this.#send(request))) return;
+      if (this.#exists || (await this.#send(request))) return true;
       if (this.#signal.aborted) throw this.#lastProblem();
       this.#noteProblem();
-      await sleep(RETRY_MS);
-    }
+      return false;
+    });
+  }
+
+  get #exists(): boolean {
+    return this.#result !== undefined || this.#hasMap;
+  }
+
+  /** Repeats an attempt, which observes the timeout itself, and shows the progress of members that load a backup. */
+  async #until(attempt: () => Promise<boolean>): Promise<void> {
+    await awaitServing(this.#call.terminal, { idleTimeout: Infinity, deadline: Infinity }, async () => ({
+      isDone: await attempt(),
+      members: this.#members,
+    }));
   }
 
   #noteProblem(): void {
@@ -125,6 +136,7 @@ export class ClusterInit {
   /** Checks all endpoints first. One of them may have lost its directory, and must not create a second cluster. */
   async #findCluster(): Promise<void> {
     const answers = await this.survey();
+    this.#members = diagnose(answers).members;
     const own = this.#result?.created === true ? this.#result : undefined;
     const statuses = statusesOf(answers)
       .filter(({ membership }) => membership.members.some(({ store }) => store !== undefined))

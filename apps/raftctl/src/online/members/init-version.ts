@@ -1,6 +1,5 @@
 // The cluster version of a cluster that `raftctl init` has created. The command raises it after the bootstrap, so that
 // a node of any build creates the cluster in the same way.
-import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftClient } from '@lolraft/raft-client';
 import { type NodeStatus, RaftError } from '@lolraft/raft-core';
 import { forwarded } from '@lolraft/raft-core/internal';
@@ -9,7 +8,8 @@ import type { OnlineCall } from '../../command.js';
 import { findAllGroups } from '../find-groups.js';
 import { hasShards } from '../shards/has-shards.js';
 import { supportOf } from '../shards/raise-groups.js';
-import { type InitResult, RETRY_MS } from './cluster-init.js';
+import type { InitResult } from './cluster-init.js';
+import { awaitServing } from './serving-wait.js';
 
 /** Milliseconds for one request, and for all retries. A raise must wait for one that the app has begun itself. */
 const RAISE_TIME = 10_000;
@@ -99,14 +99,18 @@ export async function settleVersion(
     return { lines: [] };
   };
   if (leader === undefined) return giveUp('there is no leader');
-  const end = Math.min(deadline, performance.now() + RAISE_TIME);
-  for (;;) {
-    try {
-      return await withGroups(call, (groups) => (created ? raise : describe)(groups, limit));
-    } catch (error) {
-      if (!(error instanceof RaftError)) throw error;
-      if (!created || performance.now() >= end) return giveUp(error.message);
-    }
-    await sleep(RETRY_MS);
-  }
+  const { version, problem = '' } = await awaitServing(
+    call.terminal,
+    { idleTimeout: RAISE_TIME, deadline },
+    async () => {
+      try {
+        const settled = await withGroups(call, (groups) => (created ? raise : describe)(groups, limit));
+        return { isDone: true, members: [], version: settled };
+      } catch (error) {
+        if (!(error instanceof RaftError)) throw error;
+        return { isDone: !created, members: [], problem: error.message };
+      }
+    },
+  );
+  return version ?? giveUp(problem);
 }

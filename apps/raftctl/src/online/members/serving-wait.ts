@@ -1,8 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Terminal } from '@lolraft/cli';
 import { MAX_LOAD_STALL, type Observation, phaseOf, progressText } from '@lolraft/raft-client/internal';
-import { RETRY_MS } from './cluster-init.js';
 import { progressOn } from './progress.js';
+
+/** Milliseconds between two surveys. */
+const RETRY_MS = 200;
 
 export interface ObservedMember extends Observation {
   readonly id: string;
