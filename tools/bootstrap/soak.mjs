@@ -104,6 +104,12 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'simulator-staged',
+      what: 'backups that are restored shard by shard, while nodes crash',
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'staged', '--seeds', `1..${count(500)}`],
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'power-loss',
       what: 'a simulated power loss at every step of checkpoints, an export and an install',
       command: npm('packages/raft-testkit', '--grep', 'a short scenario with durable state'),

@@ -97,6 +97,13 @@ export const ARCHIVE: readonly Mutant[] = [
     '(await readReplayBuild(archive, backup, signal)) === undefined',
   ),
   one(
+    'a-shutdown-before-the-first-check-uploads-nothing',
+    RULE,
+    'archiver',
+    'await check.lookUpHistory();',
+    'check.history;',
+  ),
+  one(
     'a-restart-hides-a-keep',
     RULE,
     'restart-check',
