@@ -67,24 +67,33 @@ function sha1(...parts) {
   return hash.digest();
 }
 
-/** A cache file begins with this. V8 would accept damaged code, and that of any other source of the same length. */
-function digestOf(source, code) {
-  return sha1(process.version, process.arch, source, code);
+/**
+ * Changes with each write of the file, and costs less than a digest of its megabytes. npm gives all files one
+ * modification time, but it cannot set the change time.
+ */
+function stampOf(file) {
+  const { size, mtimeMs, ctimeMs } = statSync(file);
+  return `${size} ${mtimeMs} ${ctimeMs}`;
 }
 
-/** Undefined unless the file has the intact code of this source. */
-function readCodeCache(cache, source) {
+/** A cache file begins with this. V8 would accept damaged code, and that of any other source of the same length. */
+function digestOf(stamp, code) {
+  return sha1(process.version, process.arch, stamp, code);
+}
+
+/** Undefined unless the file has the intact code of the bundle with this stamp. */
+function readCodeCache(cache, stamp) {
   // A cache that a server wrote is not readable by other users.
   const bytes = readIfExists(cache, ['ENOENT', 'EACCES']);
   const code = bytes?.subarray(DIGEST_BYTES);
-  return bytes?.subarray(0, DIGEST_BYTES).equals(digestOf(source, code)) ? code : undefined;
+  return bytes?.subarray(0, DIGEST_BYTES).equals(digestOf(stamp, code)) ? code : undefined;
 }
 
 /**
  * Saves V8's code cache for a script. A command saves it on exit, when all functions that it needs are compiled. A
  * server saves it after startup, because it may never exit cleanly and V8 eventually discards code that ran only once.
  */
-function saveCodeCache(script, cache, source) {
+function saveCodeCache(script, cache, stamp) {
   let isKept = false;
   const keep = () => {
     if (isKept) return;
@@ -92,7 +101,7 @@ function saveCodeCache(script, cache, source) {
     const part = `${cache}.${process.pid}`;
     try {
       const code = script.createCachedData();
-      writeFileSync(part, Buffer.concat([digestOf(source, code), code]), { mode: 0o644 });
+      writeFileSync(part, Buffer.concat([digestOf(stamp, code), code]), { mode: 0o644 });
       renameSync(part, cache);
     } catch {
       // The disk is full, or a build has just removed the folder. The next start is only slower.
@@ -151,15 +160,15 @@ function load(bundle) {
   // An upgrade of the package keeps this name, so it replaces the file.
   const key = [bundle, sha1(file).toString('hex', 0, 8), process.version, /^[a-z-]+$/.test(command) ? command : ''];
   const cache = path.join(folder, key.join('-'));
-  const source = readFileSync(file);
-  const cachedData = readCodeCache(cache, source);
+  const stamp = stampOf(file);
+  const cachedData = readCodeCache(cache, stamp);
   // A bundle is ASCII, so latin1 saves the UTF-8 decoding.
-  const script = new vm.Script(nodeModule.wrap(source.toString('latin1')), {
+  const script = new vm.Script(nodeModule.wrap(readFileSync(file, 'latin1')), {
     filename: file,
     importModuleDynamically: vm.constants.USE_MAIN_CONTEXT_DEFAULT_LOADER,
     cachedData,
   });
-  if (cachedData === undefined || script.cachedDataRejected) saveCodeCache(script, cache, source);
+  if (cachedData === undefined || script.cachedDataRejected) saveCodeCache(script, cache, stamp);
   const loaded = { exports: {} };
   script.runInThisContext()(loaded.exports, nodeModule.createRequire(file), loaded, file, __dirname);
   return loaded.exports;

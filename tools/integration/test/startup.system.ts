@@ -87,6 +87,11 @@ vm.Script = class extends vm.Script {
   }
 };`;
 
+/** Prints each use of locale data, whose first load takes several percent of a server's start. */
+const REPORT_LOCALES = `Intl.Collator = Intl.NumberFormat = Number.prototype.toLocaleString = function () {
+  console.error('locale data');
+};`;
+
 describe('a command', function () {
   this.timeout(300_000);
   let folder = '';
@@ -179,11 +184,16 @@ describe('a command', function () {
     // This compiles too little of a server.
     await run(process.execPath, [...serve, '--check-config']);
     expect(isKept()).to.equal(false);
-    const node = spawn(process.execPath, serve, { stdio: 'ignore' });
+    const locales = path.join(folder, 'locales.cjs');
+    writeFileSync(locales, REPORT_LOCALES);
+    const node = spawn(process.execPath, ['--require', locales, ...serve]);
+    let output = '';
+    for (const stream of [node.stdout, node.stderr]) stream.on('data', (text) => (output += String(text)));
     const ended = once(node, 'exit');
     try {
-      await until(isKept, 'the compiled code');
+      await until(() => isKept() && output.includes('"ready"'), 'the compiled code');
       expect(node.exitCode).to.equal(null);
+      expect(output).not.to.include('locale data');
     } finally {
       node.kill('SIGKILL');
       await ended;

@@ -20,6 +20,7 @@ import {
 } from '@lolraft/raft-client/internal';
 import type { NodeStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { countText } from './count-text.js';
 
 const CHANGING = 'a change of members is under way';
 
@@ -43,7 +44,7 @@ export function groupReport(own: NodeStatus, { answers }: Survey): ClusterReport
       ['Leader', leader ?? 'none known'],
       ['Members responding', `${responding.length} of ${members.length}${ofLearners}`],
       ['Term', String(best.term)],
-      ['Commit index', best.commitIndex.toLocaleString('en-US')],
+      ['Commit index', countText(best.commitIndex)],
     ],
     notes: isChanging(best) ? [CHANGING] : [],
     members: members.map((member) => rowOf(member, best)),

@@ -1,9 +1,11 @@
 const NAMED_GROUPS = 3;
-const NUMERIC = new Intl.Collator('en', { numeric: true });
+/** Made on first use, because it loads locale data, which would slow each start. */
+let collator: Intl.Collator | undefined;
 
 /** Sorts `t2` before `t10`. */
 export function compareNames(a = '', b = ''): number {
-  return NUMERIC.compare(a, b);
+  collator ??= new Intl.Collator('en', { numeric: true });
+  return collator.compare(a, b);
 }
 
 /** Such as `group a`, or `100 groups (a, b, c and 97 more)`. */
