@@ -135,7 +135,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       if (development?.isBackupChecked === true) return;
       // This moves a database aside that has lost its log. The backup would replace it.
       await app.install(undefined);
-      await folders.tryBackup(backup, openApp, (trial) => (plan = trial.restorePlan()));
+      await folders.tryBackup(restored?.summed(backup) ?? backup, openApp, (trial) => (plan = trial.restorePlan()));
     },
     close: async () => {
       await app.close();

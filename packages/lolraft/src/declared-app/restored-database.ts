@@ -21,11 +21,18 @@ type State = Pick<StoredSnapshot, 'read'>;
 export class RestoredDatabase {
   readonly #folders: Pick<AppFolders, 'state' | 'scratch'>;
   #kept: { readonly file: string; readonly checksum: string } | undefined;
-  /** The trial takes and keeps the database for the same state, and need not read that twice. */
+  /** The trial installs a state and then keeps the database for it, and need not read that twice. */
   readonly #checksums = new WeakMap<State, string>();
 
   constructor(folders: Pick<AppFolders, 'state' | 'scratch'>) {
     this.#folders = folders;
+  }
+
+  /** The same snapshot. Once that is read completely, `keep` knows its checksum. */
+  summed(snapshot: StoredSnapshot): StoredSnapshot {
+    const { index, term, time } = snapshot;
+    const summed: StoredSnapshot = { index, term, time, read: () => this.#read(snapshot, summed) };
+    return summed;
   }
 
   /** Closes the database of `engine`, which must have `state`. */
@@ -79,15 +86,18 @@ export class RestoredDatabase {
 
   /** The size and CRC-32C, by which initial members also compare their backups. */
   async #checksumOf(state: State): Promise<string> {
-    const known = this.#checksums.get(state);
-    if (known !== undefined) return known;
+    if (!this.#checksums.has(state)) for await (const _ of this.#read(state, state));
+    return this.#checksums.get(state) as string;
+  }
+
+  /** Records the checksum for `key` at the end of the state. */
+  async *#read(state: State, key: State): AsyncGenerator<Uint8Array, void> {
     let [size, crc] = [0, 0];
     for await (const piece of state.read()) {
       size += piece.length;
       crc = crc32c(piece, 0, piece.length, crc);
+      yield piece;
     }
-    const checksum = `${size} ${crc}`;
-    this.#checksums.set(state, checksum);
-    return checksum;
+    this.#checksums.set(key, `${size} ${crc}`);
   }
 }

@@ -61,6 +61,23 @@ describe('the database of a restore', () => {
     expect(await restored.take(state('abc'), draft)).to.equal(false);
   });
 
+  for (const [pieces, expected] of [
+    [Infinity, 1],
+    [1, 2],
+  ] as const)
+    it(`is kept after ${expected} reads of the backup, if its trial reads ${pieces} pieces`, async () => {
+      let [reads, count] = [0, 0];
+      const read = (): AsyncIterable<Uint8Array> => {
+        reads++;
+        return state('x', 'yz').read();
+      };
+      const backup = restored.summed({ index: 1, term: 1, time: 0, read });
+      for await (const _ of backup.read()) if (++count === pieces) break;
+      await restored.keep({ closeAndMove }, backup);
+      expect(reads).to.equal(expected);
+      expect(await restored.take(state('xyz'), draft)).to.equal(true);
+    });
+
   it('is not that of an earlier backup, if the next one leaves none', async () => {
     await restored.keep({ closeAndMove: async () => false }, state('xyz'));
     expect(await restored.take(state('xyz'), draft)).to.equal(false);
