@@ -146,6 +146,8 @@ async function tryRestore(cluster: Cluster, method: RestoreMethod, point: Restor
       ...(method === 'init' ? ['--from', ARCHIVE_URL, ...flagsOf(point)] : []),
     );
     cluster.lines.push(notes);
+    if (ok && method === 'init' && notes === '' && cluster.staging.isActive)
+      throw new Violation('early end: init --from has ended without a warning while shards are staged');
     // A point after several interrupted attempts counts as a failed migration until the next one. The operator keeps
     // the directories, as `init` says. The scenario still requires the cluster to serve.
     const isCreated = ok || (await hasFailedMigration(cluster));
