@@ -121,7 +121,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
       sources: /\/(reconcile|planner|directory)\/|\/(host-note|local-replicas)/,
     },
     { project: 'packages/sharding' },
-    { project: 'tools/node-sim', only: /^moves\b/ },
+    { project: 'tools/node-sim', only: /^(moves|staged)\b/ },
   ],
   'packages/proto-kit': [{ project: 'packages/proto-kit' }],
   'packages/raft-wire': [{ project: 'packages/raft-wire', except: /^docs\b/ }, WS],
