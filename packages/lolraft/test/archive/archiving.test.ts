@@ -69,6 +69,41 @@ describe('continuous backup', function () {
     expect(lines.join()).to.include('the last entries may not be in the archive');
   });
 
+  it('warns at a shutdown if there is no history yet', async () => {
+    await using cluster = new ArchivedCluster();
+    cluster.archive.fault = () => 'fail';
+    const lines: string[] = [];
+    await (await cluster.start('n1', { log: (line: string) => void lines.push(line) })).commands.add('a');
+    await cluster.stop('n1');
+    expect(lines.join()).to.include('the last entries may not be in the archive');
+  });
+
+  for (const closesAtOnce of [true, false])
+    it(`lets no old copy continue a history that has only backups, if it ${closesAtOnce ? 'closes' : 'runs'}`, async () => {
+      await using cluster = new ArchivedCluster();
+      const withoutArchive = { backup: undefined };
+      await (await cluster.start('n1', withoutArchive)).commands.add('shared');
+      await cluster.stop('n1');
+      cpSync(cluster.path('n1'), cluster.path('copy'), { recursive: true });
+      await (await cluster.start('n1', withoutArchive)).commands.add('original');
+      await cluster.stop('n1');
+      const rows = await (await cluster.start()).queries.all();
+      await until(async () => (await cluster.backups()).length > 0, 'the first backup');
+      await cluster.loseDisks();
+      rmSync(cluster.path('archive/log'), { recursive: true, force: true });
+      renameSync(cluster.path('copy'), cluster.path('n1'));
+      // The copy gets beyond the backup before it sees the archive.
+      cluster.archive.refuses = () => true;
+      const copy = await cluster.start();
+      for (let i = 0; i < 20; i++) await copy.commands.add(`copy ${i}`);
+      cluster.archive.refuses = undefined;
+      if (!closesAtOnce) await until(async () => (await cluster.backups()).length > 1, 'the backup of a new history');
+      await cluster.stop('n1');
+      const [oldest] = (await cluster.backups()).sort((a, b) => a.date - b.date);
+      expect(await cluster.segments(copy), 'the log of the first history').to.deep.equal([]);
+      expect(await cluster.restored({ cluster: oldest!.history })).to.deep.equal(rows);
+    });
+
   it('stores a full segment before the next regular upload', async () => {
     await using cluster = new ArchivedCluster();
     const node = await cluster.start('n1', { backup: { ...cluster.backup, logInterval: 3_600_000 } });

@@ -138,11 +138,16 @@ export class Archiver {
     let err: unknown = new Error('the archive responds too slowly');
     const store = async (): Promise<void> => {
       const history = await check.lookUpHistory();
-      if (history === undefined) return void (err = undefined);
+      // A follower leaves its entries to the leader.
+      const unstored = group.isLeader ? new Error('the archive has no history yet that this log continues') : undefined;
+      if (history === undefined) return void (err = unstored);
       const deps = { ...this.#depsOf(group, stop), history };
       const upload = new LogUpload(deps, this.#tail);
       const knownEnd = this.#term?.history === history ? this.#term.upload?.end : undefined;
-      err = await upload.flush(knownEnd).catch((error: unknown) => error);
+      err = await upload.flush(knownEnd).then(
+        (isStored) => (isStored ? undefined : unstored),
+        (error: unknown) => error,
+      );
       await this.#switchBackup.step(deps, upload.end !== undefined);
     };
     await waitAtMost(

@@ -1,8 +1,8 @@
-import { CorruptionError, EntryBatch, invariant } from '@lolraft/raft-core';
+import { CorruptionError, EntryBatch, invariant, openResource } from '@lolraft/raft-core';
 import type { ArchiveDeps } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
 import { type Backup, endOf, lastSegments, listBackups, type Segment } from './parts.js';
-import { type Entries, entriesIn, putSegment, readSegments } from './segment.js';
+import { type Entries, entriesIn, isDamage, putSegment, readSegments } from './segment.js';
 
 const SEGMENT_BYTES = 4 * 1024 * 1024;
 /** Several, because entries without a command can be equal in two histories. */
@@ -49,16 +49,19 @@ export class LogUpload {
    * The last upload at a shutdown. Followers run it too, because all members may be stopping. A node that lacks the
    * next entry stores nothing, since the next leader may have it.
    * @param knownEnd `end` of the present term, at a leader.
+   * @returns false if this node's log does not continue the history.
    */
-  async flush(knownEnd: number | undefined): Promise<void> {
-    this.end = knownEnd ?? (await this.#continuableEnd());
+  async flush(knownEnd: number | undefined): Promise<boolean> {
+    this.end = knownEnd;
+    if (knownEnd === undefined) {
+      const { segments, backup, end = Infinity } = await this.#list();
+      const { appliedIndex } = this.#deps.group.status();
+      if (end >= appliedIndex) return end === appliedIndex;
+      if ((await this.#read(end + 1)).length === 0 || (await this.#differs(segments, backup))) return false;
+      this.end = end;
+    }
     await this.upload();
-  }
-
-  async #continuableEnd(): Promise<number | undefined> {
-    const { segments, backup, end = Infinity } = await this.#list();
-    if (end >= this.#deps.group.status().appliedIndex || (await this.#read(end + 1)).length === 0) return undefined;
-    return (await this.#differs(segments, backup)) ? undefined : end;
+    return true;
   }
 
   /** The newest objects, and the index after which the log continues. */
@@ -88,7 +91,25 @@ export class LogUpload {
         if (!archived.equals(own.bytes)) return true;
       }
     }
-    return false;
+    // An idle history is pruned down to its backups.
+    return backup !== undefined && backup.index > (segments.at(-1)?.index ?? 0) && (await this.#backupDiffers(backup));
+  }
+
+  /** Whether this node has another entry at the index of a backup. Two logs may share a term, but hardly a time. */
+  async #backupDiffers({ name, index }: Backup): Promise<boolean> {
+    const { archive, signal } = this.#deps;
+    const [run] = await this.#read(index);
+    if (run?.first !== index) return false;
+    const { term, time } = EntryBatch.decode(run.first, run.bytes).entry(index);
+    try {
+      const { header, close } = await openResource(archive.get(name, signal));
+      await close();
+      return header.term !== term || header.time !== time;
+    } catch (error) {
+      // The audit replaces a damaged backup.
+      if (isDamage(error)) return false;
+      throw error;
+    }
   }
 
   /** Whether a full segment waits. The tail could overflow before the next regular upload. */

@@ -104,6 +104,13 @@ export const ARCHIVE: readonly Mutant[] = [
     'check.history;',
   ),
   one(
+    'an-old-copy-continues-a-history-of-backups',
+    RULE,
+    'log-upload',
+    'return header.term !== term || header.time !== time;',
+    'return header.term !== term && header.time === time;',
+  ),
+  one(
     'a-restart-hides-a-keep',
     RULE,
     'restart-check',
