@@ -7,6 +7,7 @@ import { keyedApp, ShardApp } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { nodeIds } from '@lolraft/tool-cluster-kit';
 import { until } from '@lolraft/tool-process-kit';
+import { devNull } from 'node:os';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardService, stock } from './support/shard-service.js';
@@ -61,6 +62,7 @@ describe('raftctl with the hosts of a sharded service', function () {
       expect(await service.succeeds('cluster-version')).to.include('the cluster has version');
     }
     expect((await service.raftctl(['info', '--group', 'main'])).code).to.equal(1);
+    expect(await service.succeeds('snapshot', 'save', devNull)).to.include('bytes');
   });
 
   it('renews and replaces a host in all its groups', async () => {

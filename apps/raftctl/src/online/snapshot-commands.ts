@@ -10,7 +10,12 @@ export function snapshotCommand(calls: Calls): Command {
     .argument('<file>', 'a file, pipe or device, or - for standard output')
     .option('--node <address>', 'the node (default: the leader)')
     .option('--force', 'replace the file if it exists')
-    .action(calls.online(lazy(async () => (await actions()).save)));
+    .action(
+      calls.online(
+        lazy(async () => (await actions()).save),
+        { anyGroup: true },
+      ),
+    );
   const info = new Command('info')
     .aliases(['status', 'verify'])
     .description('verify all checksums of a saved snapshot, and show where it is from')

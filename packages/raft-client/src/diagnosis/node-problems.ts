@@ -145,7 +145,7 @@ function waitingRemedy(node: SurveyedNode, best: NodeStatus | undefined, hasLead
 function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem {
   const { id, endpoint, error } = node;
   const phase = phaseOf(node);
-  if (phase === 'starting') return { ...startingProblem(id), note: 'it is starting' };
+  if (phase === 'starting') return { ...startingProblem(id), detail: error?.message, note: 'it is starting' };
   if (phase === 'loading') return { ...loadingProblem(id), note: 'it is loading a snapshot' };
   if (phase === 'waiting') {
     const subject = waitingNodeId(error) ?? id;

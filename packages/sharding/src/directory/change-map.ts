@@ -87,7 +87,7 @@ function applyChange(map: ShardMap, change: Exclude<MapChange, { type: 'recover'
       return beginsInFirst(map, change.range) ? beginMove(map, change.range, change.to) : map;
     case 'restored': {
       const { isRestoring, ...restored } = map;
-      return isRestoring === true ? restored : map;
+      return isRestoring === true ? { ...restored, keepsFirst: true } : map;
     }
     case 'place':
       return place(map, change.group, change.hosts);

@@ -113,6 +113,8 @@ export interface ShardMap {
   readonly cuts?: readonly Key[] | undefined;
   /** @internal The first group has staged shards of a backup, which only the change `restore` moves. */
   readonly isRestoring?: true | undefined;
+  /** @internal A restore has left the first group without keys. It stays, because commands use it by default. */
+  readonly keepsFirst?: true | undefined;
   readonly moves: readonly Move[];
   /** How many replicas a group is to have. */
   readonly replicas: number;

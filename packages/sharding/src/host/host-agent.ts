@@ -195,7 +195,8 @@ export class HostAgent {
     if (note.hasSeenMap) return;
     this.#otherCluster =
       `the service has the cluster id ${cluster}, but ${host.id} has ${host.clusterId}, so it takes no part. ` +
-      'The id depends on the name, the token, the initial members and a restored backup. To join, start it with ' +
+      'The id depends on the name, the token, the initial members and a restored backup, with the build and, for kvs, ' +
+      'the --shards that read it. To join, start it with ' +
       `an empty data directory and --join (join: true), or with initial: 'existing' and cluster: { id: '${cluster}' }`;
     warn('otherCluster', this.#otherCluster);
   }

@@ -18,6 +18,7 @@ export interface ShardComposition {
   readonly placement: () => ShardMonitor['placement'];
   readonly statusSource: (showsKeys: boolean) => ReturnType<ShardRuntime['statusSource']>;
   readonly notes: readonly ProblemCheck[];
+  readonly readiness: readonly ProblemCheck[];
 }
 
 /**
@@ -35,10 +36,10 @@ export function shardComposition(runtime: ShardRuntime, keys: 'text' | 'bytes'):
     statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? keys : 'hidden' }),
     notes: [
       { name: 'shards', kind: 'notMember', severity: 'error', problem: () => runtime.problem },
-      // `raftctl init` waits for the end of a problem of this kind, also in released builds. It shows the text of the
-      // check with this name as its progress.
-      { name: 'restore', kind: 'migrating', severity: 'error', problem: () => runtime.restoreProblem },
       { name: 'conversion', kind: 'conversion', problem: () => runtime.conversionProblem },
     ],
+    // `raftctl init` waits for the end of a problem of this kind, also in released builds. It shows the text of the
+    // check with this name as its progress.
+    readiness: [{ name: 'restore', kind: 'migrating', severity: 'error', problem: () => runtime.restoreProblem }],
   };
 }

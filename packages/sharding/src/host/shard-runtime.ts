@@ -171,7 +171,7 @@ export class ShardRuntime implements AsyncDisposable {
   /** @internal How far the restore of a backup has come, while shards are missing. */
   get restoreProblem(): string | undefined {
     const progress = this.#apps.get(this.#options.first ?? 'main')?.holdings.standing().restoreProgress;
-    if (progress !== undefined) return `${progress.done} of ${progress.total} shards are restored: wait for the others`;
+    if (progress !== undefined) return `${progress.done} of ${progress.total} shards are restored: wait`;
     return this.directory?.recent.isRestoring === true ? 'shards are being restored: wait' : undefined;
   }
 

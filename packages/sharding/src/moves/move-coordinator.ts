@@ -243,11 +243,12 @@ export class MoveCoordinator {
   }
 
   #removeEmpty(view: ServiceView): void {
-    const { groups, shards, moves, directory: own } = view.map;
+    const { groups, shards, moves, directory: own, first, isRestoring: isStaged, keepsFirst } = view.map;
     const { clock, directory } = this.#options;
     const used = new Set([
       ...shards.map(({ group }) => group),
       ...moves.flatMap(({ source, target }) => [source, target]),
+      ...((isStaged ?? keepsFirst) === true ? [first] : []),
     ]);
     for (const id of this.#emptySince.keys())
       if (used.has(id) || !Object.hasOwn(groups, id)) this.#emptySince.delete(id);

@@ -46,6 +46,21 @@ describe('a large backup of shards', function () {
     expect(Math.max(...apps.map(({ state }) => state.size))).to.equal(12);
   });
 
+  it('leaves the first group, which commands use by default, and which leaves a drained host', async () => {
+    await using service = await new MapService().start(HOSTS, { restore, replicas: 1 });
+    await using admin = new ShardAdmin(service.connection());
+    await expectAllKeys(service);
+    const { shards } = await admin.map();
+    await admin.merge('t');
+    const merged = shards.at(-1)?.group ?? '';
+    const { groups } = await service.untilMap('an empty group is removed', (map) => !(merged in map.groups));
+    expect(groups).to.have.property('main');
+    const [host = ''] = groups['main']?.hosts ?? [];
+    await admin.drain(host);
+    await admin.apply(await admin.plan());
+    await service.untilMap('main has left', (map) => map.groups['main']?.hosts.includes(host) === false);
+  });
+
   it('serves, moves and saves no key that is still in the backup', async () => {
     await using service = new MapService();
     await using admin = new ShardAdmin(service.connection());

@@ -11,8 +11,8 @@ import { THREE } from '../support/recovery.js';
 /** The check by which `raftctl init --from` waits. Released builds look only at its kind. */
 function restoreCheck(hosts: Hosts, id: string): string | undefined {
   const runtime = hosts.duties(id) ?? expect.fail(`${id} is down`);
-  const { notes } = shardComposition(runtime, 'text');
-  return notes.find(({ name, kind }) => name === 'restore' && kind === 'migrating')?.problem();
+  const { readiness } = shardComposition(runtime, 'text');
+  return readiness.find(({ name, kind }) => name === 'restore' && kind === 'migrating')?.problem();
 }
 
 describe('a recovery or restart while a backup is restored shard by shard', function () {

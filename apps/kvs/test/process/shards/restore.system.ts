@@ -95,13 +95,12 @@ describe('the restore of a store with shards', function () {
     expect(boundariesOf(await expectRestored(store, 5, small))).to.include.members(BOUNDARIES);
   });
 
-  it('places the shards of a large backup one by one, and the store then works without its first group', async () => {
+  it('places the shards of a large backup one by one, and the store then works although its first group has no keys', async () => {
     await using store = await restore(large.file, HOSTS, '--shards', '1', '--replicas', '1');
     const map = await expectRestored(store, 4, large);
     expect(boundariesOf(map)).to.deep.equal(BOUNDARIES);
     expect(map.shards.map(({ group }) => group)).not.to.include('main');
     expect(new Set(map.shards.flatMap(({ group }) => map.groups[group]?.hosts))).to.have.keys(HOSTS);
-    await until(async () => !Object.hasOwn((await store.admin.map()).groups, 'main'), 'the first group is removed');
     for (const id of HOSTS) await store.fleet.kill(id);
     await Promise.all(HOSTS.map((id) => store.fleet.start(id)));
     expect(await output(['get', 'b'])).to.include('guarded');
