@@ -255,6 +255,22 @@ describe('raftctl init', () => {
       expect((await cluster.ctl(['init', '--from', file], terminal)).code).to.equal(0);
     });
 
+    it('goes on if a member leaves the group during the restore of shards', async () => {
+      let progress: string | undefined = '0 of 2 shards';
+      await startRestoring(() => progress);
+      cluster.pointTo(...IDS);
+      const terminal = testTerminal();
+      const restoring = cluster.ctl(['init', '--from', file], terminal);
+      await until(() => terminal.progressed.includes('0 of 2 shards'), 'the restore runs');
+      const follower = IDS.find((id) => statusOf(id)?.role === 'follower')!;
+      await cluster.json(['remove', follower]);
+      await until(() => statusOf(follower)?.failure !== undefined, 'its replica has stopped');
+      progress = '1 of 2 shards';
+      await Promise.race([restoring, until(() => terminal.progressed.includes('1 of 2 shards'), 'it goes on')]);
+      progress = undefined;
+      expect((await restoring).code).to.equal(0);
+    });
+
     it('warns of a migration that has failed although the old version serves', async () => {
       const problems: ProblemCheck[] = [{ name: 'migration', kind: 'migration', problem: () => 'it has failed' }];
       await startWith(Object.fromEntries(IDS.map((id) => [id, { spool, problems }])));

@@ -171,8 +171,10 @@ export class ShardRuntime implements AsyncDisposable {
   /** @internal How far the restore of a backup has come, while shards are missing. */
   get restoreProblem(): string | undefined {
     const progress = this.#apps.get(this.#options.first ?? 'main')?.holdings.standing().restoreProgress;
-    if (progress !== undefined) return `${progress.done} of ${progress.total} shards are restored: wait`;
-    return this.directory?.recent.isRestoring === true ? 'shards are being restored: wait' : undefined;
+    if (progress === undefined && this.directory?.recent.isRestoring !== true) return undefined;
+    const text = progress ? `${progress.done} of ${progress.total} shards are restored` : 'shards are being restored';
+    const isFull = this.#options.quota?.().isFull === true;
+    return `${text}: ${isFull ? 'a host with a full quota takes no further one, so raise the quotas' : 'wait'}`;
   }
 
   /** @internal A scheduled backup waits for this, or it would report the missing shards as a failure. Never rejects. */

@@ -37,7 +37,7 @@ export class RestoreMoves {
     }
     const { range, size } = next;
     const weights = this.#weights(map, conditions);
-    // A quota does not refuse a restore: it refuses later writes.
+    // A shard may exceed the rest of a quota, which then refuses later writes. Only a full host takes none.
     const to = [size, 0].map((bytes) => placeNewWith(map, conditions, bytes, weights)).find(({ length }) => length > 0);
     if (to === undefined)
       throw new UnavailableError('too few hosts are up and have capacity for a shard of the backup', 'not_applied');

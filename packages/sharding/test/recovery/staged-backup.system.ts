@@ -54,6 +54,13 @@ describe('a recovery or restart while a backup is restored shard by shard', func
     await expectAllKeys(hosts, 'h1');
   });
 
+  it('names a full quota as what it waits for', async () => {
+    await using hosts = new Hosts(['h1']);
+    const quota = () => ({ limit: 1, used: 2, isFull: true });
+    await hosts.start(['h1'], { restore, quota });
+    await hosts.until(() => restoreCheck(hosts, 'h1')?.includes('raise the quotas'), 'h1 names its quota');
+  });
+
   it('keeps the tasks of a restarted host waiting, although it cannot read the map', async () => {
     await using hosts = new Hosts(THREE);
     await startStalled(hosts);

@@ -3,6 +3,7 @@ import {
   type ClientConnection,
   DeadlineExceededError,
   IdentityMismatchError,
+  type NodeStatus,
   RaftError,
   systemClock,
   UnavailableError,
@@ -171,7 +172,8 @@ export class ClusterRestore {
     const responses = (await this.#init.survey()).filter(
       (each) => 'error' in each || each.status.clusterId === result.clusterId,
     );
-    const statuses = statusesOf(responses);
+    // A service with shards may take its first group off some hosts during the restore.
+    const statuses = ofMembers(statusesOf(responses));
     const failed = statuses.find((status) => phaseOf({ status }) === 'stopped');
     if (failed !== undefined)
       throw new UnavailableError(`${unserved(result)}: ${failed.id}: ${failed.failure}`, 'unknown');
@@ -208,6 +210,13 @@ export class ClusterRestore {
 /** What a node says of its restore in the error of any call. */
 function stepIn(error: unknown): string | undefined {
   return error instanceof RaftError && hasReason(error, 'STARTING') ? error.message : undefined;
+}
+
+/** Leaves out the nodes that the newest configuration lacks. */
+function ofMembers(statuses: readonly NodeStatus[]): NodeStatus[] {
+  const [newest] = statuses.map(({ membership }) => membership).sort((a, b) => b.index - a.index);
+  const ids = newest?.members.map(({ id }) => id) ?? [];
+  return statuses.filter(({ id }) => ids.length === 0 || ids.includes(id));
 }
 
 function unserved({ clusterId }: RestoreResult): string {
