@@ -6,6 +6,7 @@ import { Connection } from '../src/sql/binding.js';
 import { Writer } from '../src/sql/writer.js';
 import type { Database } from '../src/index.js';
 import { dump, DumpReader } from '../src/store/dump.js';
+import { Folder } from '../src/store/folder.js';
 import { sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { failure } from './support/cluster.js';
@@ -65,13 +66,18 @@ describe('a snapshot of a database', () => {
       for (const connection of [one, other]) connection.close();
     });
 
-  it('is not handed to another instance while its WAL has rows', async () => {
+  it('is handed to another instance only with the rows that its WAL has', async () => {
     await using one = new TestReplica(sqlApp('CREATE TABLE t (a)'));
     await one.sql('INSERT INTO t VALUES (1)');
     const reader = new Connection(BINDING, path.join(one.folder, 'app.db'), 'read');
     reader.exec('SELECT * FROM t');
-    expect(await one.replica.machine.engine?.closeAndMove(path.join(one.folder, 'moved.db'))).to.equal(false);
+    const file = path.join(one.folder, 'moved.db');
+    expect(await new Folder(one.folder).moveTo(file), 'the file alone').to.equal(false);
+    expect(await one.replica.machine.engine?.closeAndMove(file), 'a copy of its rows').to.equal(true);
     reader.close();
+    const moved = new Connection(BINDING, file, 'read');
+    expect(moved.all('SELECT a FROM t').flat().map(Number)).to.deep.equal([1]);
+    moved.close();
   });
 
   for (const [what, schema, before, after] of [

@@ -60,7 +60,7 @@ describe('the shards of a restored store', () => {
   });
 
   it('have about equally many bytes', () => {
-    const store = storeAfter([...'abcdefghi'].map((key, i) => put(key, 'v'.repeat(i < 6 ? 1_000 : 2_000))));
+    const store = storeAfter(Array.from('abcdefghi', (key, i) => put(key, 'v'.repeat(i < 6 ? 1_000 : 2_000))));
     expect(planned(store, [], 2).map(({ size }) => size)).to.deep.equal([6, 3]);
   });
 

@@ -70,11 +70,15 @@ describe('continuous backup', function () {
   });
 
   it('warns at a shutdown if there is no history yet', async () => {
-    await using cluster = new ArchivedCluster();
+    await using cluster = await new ArchivedCluster().useMembers(...IDS);
     cluster.archive.fault = () => 'fail';
     const lines: string[] = [];
-    await (await cluster.start('n1', { log: (line: string) => void lines.push(line) })).commands.add('a');
-    await cluster.stop('n1');
+    const nodes = await Promise.all(
+      IDS.map((id) => cluster.start(id, { log: (line: string) => void lines.push(line) })),
+    );
+    await nodes[0]!.commands.add('a');
+    // The leader hands over before its last upload, so only followers may be left.
+    await Promise.all(IDS.map((id) => cluster.stop(id)));
     expect(lines.join()).to.include('the last entries may not be in the archive');
   });
 

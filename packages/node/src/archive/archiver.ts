@@ -138,9 +138,8 @@ export class Archiver {
     let err: unknown = new Error('the archive responds too slowly');
     const store = async (): Promise<void> => {
       const history = await check.lookUpHistory();
-      // A follower leaves its entries to the leader.
-      const unstored = group.isLeader ? new Error('the archive has no history yet that this log continues') : undefined;
-      if (history === undefined) return void (err = unstored);
+      const unstored = new Error('the archive has no history yet that this log continues');
+      if (history === undefined) return void (err = group.status().appliedIndex > 0 ? unstored : undefined);
       const deps = { ...this.#depsOf(group, stop), history };
       const upload = new LogUpload(deps, this.#tail);
       const knownEnd = this.#term?.history === history ? this.#term.upload?.end : undefined;

@@ -49,15 +49,18 @@ export class LogUpload {
    * The last upload at a shutdown. Followers run it too, because all members may be stopping. A node that lacks the
    * next entry stores nothing, since the next leader may have it.
    * @param knownEnd `end` of the present term, at a leader.
-   * @returns false if this node's log does not continue the history.
+   * @returns false if the history is empty or has another log, or if a leader cannot continue it.
    */
   async flush(knownEnd: number | undefined): Promise<boolean> {
     this.end = knownEnd;
     if (knownEnd === undefined) {
       const { segments, backup, end = Infinity } = await this.#list();
-      const { appliedIndex } = this.#deps.group.status();
-      if (end >= appliedIndex) return end === appliedIndex;
-      if ((await this.#read(end + 1)).length === 0 || (await this.#differs(segments, backup))) return false;
+      if (end === Infinity) return false;
+      const { group } = this.#deps;
+      const { appliedIndex } = group.status();
+      if (end === appliedIndex) return !group.isLeader || !(await this.#differs(segments, backup));
+      if (end > appliedIndex || (await this.#read(end + 1)).length === 0) return !group.isLeader;
+      if (await this.#differs(segments, backup)) return false;
       this.end = end;
     }
     await this.upload();

@@ -29,7 +29,10 @@ describe('a large backup of shards', function () {
   }
 
   /** Begins a restore in which the shard from `m` on cannot leave the backup until `resume`. */
-  async function startStalled(service: MapService, newApp?: (group: string) => MapApp): Promise<{ resume(): void }> {
+  async function startStalled(
+    service: MapService,
+    newApp?: (group: string) => MapApp,
+  ): Promise<{ resume: () => void }> {
     const stall = stalledApp(() => service.running.some(({ directory }) => directory.known.moves.length > 0), newApp);
     await service.start(HOSTS, { app: stall.app, restore });
     await service.until(() => service.errors.some((line) => line.includes('the test holds it')), 'a load fails');

@@ -17,7 +17,7 @@ import { boundsOf } from '../shard-bounds.js';
 /** The free bytes that a backup leaves on the disk of a node: more than the reserve of its log. */
 const NODE_RESERVE = 512 * 1024 * 1024;
 
-/** The split keys go into the header of a backup, which is one block of at most 1 MiB. Beyond this, they are omitted. */
+/** Beyond this, a backup omits its split keys: its header is one block of at most 1 MiB. */
 const MAX_SPLIT_KEYS_BYTES = 512 * 1024;
 
 export interface SavingOptions extends ReadShardsOptions {

@@ -97,7 +97,7 @@ export class ClusterRestore {
       const request = this.#isSent ? this.#call.client.status(address, { signal }) : undefined;
       // The restore reports its own errors.
       const step = await request?.then(() => undefined, stepIn);
-      if (step !== undefined && !signal.aborted) show(step);
+      if (step !== undefined) show(step);
       await waitFor(systemClock(), STEP_INTERVAL, signal);
     }
   }
