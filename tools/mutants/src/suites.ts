@@ -62,6 +62,7 @@ interface Stage {
 }
 
 const CORE: readonly Stage[] = [
+  { project: 'packages/raft-core', only: /^node\/start-plan\b/, sources: /\/(start-plan|store-class)\./ },
   { project: 'packages/raft-testkit', only: /^sim\/revocations\b/, sources: /\/revocations/ },
   { project: 'packages/lolraft', only: /^groups\/security\b/, sources: /\/revocations/ },
   {
@@ -165,10 +166,12 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
   'packages/app-sqlite': [
+    { project: 'packages/app-sqlite', only: /^dump\b/, sources: /\/store\/(dump|folder)\./ },
     { project: 'packages/app-sqlite', only: /^(changes|named-migrations)\.test/ },
     { project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ },
   ],
   'packages/lolraft': [
+    { project: 'packages/lolraft', only: /^declared\/restored-database\b/, sources: /\/restored-database/ },
     { project: 'packages/lolraft', only: /^groups\/security\b/, sources: /\/open-groups/ },
     { project: 'packages/lolraft', only: /^groups\/(lost-disks|used-names)\b/, sources: /\/groups\// },
     { project: 'packages/lolraft', only: /^groups\/cluster\b/, sources: /\/groups\// },
@@ -181,9 +184,10 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^raft-app\/restore\b/, sources: /\/renumber/ },
     {
       project: 'packages/node',
-      only: /^(archived-log|archive-rules|retention|replay-start)\b/,
+      only: /^(archived-log|archive-rules|choose-history|retention|replay-start|restart-check)\b/,
       sources: /\/archive\//,
     },
+    { project: 'packages/lolraft', only: /^archive\/archiving\b/, sources: /\/archive\/(archiver|log-upload)/ },
     { project: 'packages/lolraft', only: /^archive\/histories\b/, sources: /\/archive\/(.*histor|bootstrap)/ },
     { project: 'packages/lolraft', only: /^archive\b/, sources: /\/archive\// },
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },
@@ -193,7 +197,12 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/cli', only: /^backup\b/, sources: /\/backup\// },
     { project: 'apps/kvs', only: /^process\/disks\/old-copy\b/, sources: /\/(lost-seat|old-copy)/ },
   ],
-  'apps/raftctl': [OPERATING_CHANGES, { project: 'apps/raftctl', only: /^offline\b/ }],
+  'apps/raftctl': [
+    { project: 'apps/raftctl', only: /^offline\b/, sources: /\/log-skip/ },
+    OPERATING_CHANGES,
+    { project: 'tools/integration', only: /^archive\/restarts\b/, sources: /\/compact-command/ },
+    { project: 'apps/raftctl', only: /^offline\b/ },
+  ],
   'apps/kvs': [
     {
       project: 'apps/kvs',
