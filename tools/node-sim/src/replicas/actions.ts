@@ -196,7 +196,9 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
       run.isHealthy && [...(leadership?.peers.values() ?? [])].every(({ state }) => state === 'replicate');
     const transfer = async (): Promise<boolean> =>
       (await atLeader(run, (group) => group.transferLeadership(nodeId(id), CALL))) !== undefined;
-    if (!(await (id === leader.id ? transfer() : handOver(run, leader, transfer))) || !isHealthy) return;
+    // A transfer to the present leader succeeds, but hands nothing over.
+    if (id === leader.id) return void (await transfer());
+    if (!(await handOver(run, leader, transfer)) || !isHealthy) return;
     const open = ledger.results.find(
       (each) => each.term === term && each.index > ledger.keptAt && !ledger.reportOf(each),
     );
