@@ -197,7 +197,10 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
     const transfer = async (): Promise<boolean> =>
       (await atLeader(run, (group) => group.transferLeadership(nodeId(id), CALL))) !== undefined;
     // A transfer to the present leader succeeds, but hands nothing over.
-    if (id === leader.id) return void (await transfer());
+    if (id === leader.id) {
+      await transfer();
+      return;
+    }
     if (!(await handOver(run, leader, transfer)) || !isHealthy) return;
     const open = ledger.results.find(
       (each) => each.term === term && each.index > ledger.keptAt && !ledger.reportOf(each),
