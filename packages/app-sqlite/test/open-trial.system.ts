@@ -44,7 +44,11 @@ describe('the open trial of a leader', function () {
 
   /** The last entry that a crash would leave in the file. */
   function committedIndex(): number {
-    return withFile(`${leader.folder}/app.db`, (connection) => readRecords(connection).position.index);
+    return withFile(`${leader.folder}/app.db`, (connection) => {
+      // The thread of the trial may commit between two statements.
+      connection.exec('BEGIN');
+      return readRecords(connection).position.index;
+    });
   }
 
   /** Compares the leader with a replay of its log, also after a restart. */
