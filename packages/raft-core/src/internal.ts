@@ -85,7 +85,7 @@ export { TimeSlicer } from './internal/time-slicer.js';
 export { isCheckpoint } from './model/snapshot-record.js';
 export { openSnapshotBytes } from './node/snapshots/parts/open-snapshot.js';
 export { kindOfTag } from './ports/snapshot-names.js';
-export { scanResource } from './node/snapshots/format/resource.js';
+export { readResourceHeader, scanResource } from './node/snapshots/format/resource.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
 export { hasReason, readFailure } from './model/failure.js';
 export { type AnyReason, because, type Failure, type Grounds, groundsOf, type Reason } from './model/reason.js';

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { openResource, type ResourceHeader, type SnapshotRecord, type SnapshotStore } from '@lolraft/raft-core';
-import { isCheckpoint } from '@lolraft/raft-core/internal';
+import { type ResourceHeader, type SnapshotRecord, type SnapshotStore } from '@lolraft/raft-core';
+import { isCheckpoint, readResourceHeader } from '@lolraft/raft-core/internal';
 
 /** The folder of a data directory in which apps keep their own files. */
 export const STATE_FOLDER = 'state';
@@ -12,9 +12,7 @@ export async function readCheckpointHeader(
   snapshots: SnapshotStore | undefined,
 ): Promise<ResourceHeader['checkpoint']> {
   if (!isCheckpoint(record) || record.tag === undefined || snapshots === undefined) return undefined;
-  const { header, close } = await openResource(snapshots.open(record.tag), { allowsCheckpoint: true });
-  await close();
-  return header.checkpoint;
+  return (await readResourceHeader(snapshots.open(record.tag), { allowsCheckpoint: true })).checkpoint;
 }
 
 /**

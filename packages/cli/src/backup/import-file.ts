@@ -6,9 +6,9 @@ import {
   DEFAULT_GROUP,
   encodeResource,
   nodeId,
-  openResource,
   type ResourceHeader,
 } from '@lolraft/raft-core';
+import { readResourceHeader } from '@lolraft/raft-core/internal';
 import type { AppBackup, ImportedBackup } from './app-backup.js';
 import { withFileError, readFile } from './read-file.js';
 
@@ -51,7 +51,7 @@ export async function importFile(
 /** Why the file does not begin as a snapshot; undefined if it does. */
 async function problemAsSnapshot(file: string): Promise<CorruptionError | undefined> {
   try {
-    await (await openResource(readFile(file))).close();
+    await readResourceHeader(readFile(file));
     return undefined;
   } catch (error) {
     if (error instanceof CorruptionError) return error;

@@ -6,7 +6,7 @@ import {
   DEFAULT_GROUP,
   type StoredState,
 } from '@lolraft/raft-core';
-import { parseStoredGroupName } from '@lolraft/raft-core/internal';
+import { parseStoredGroupName, readResourceHeader } from '@lolraft/raft-core/internal';
 import type { Settings } from '../settings/settings.js';
 import type { AppBackup } from './app-backup.js';
 import { asSnapshot, importFile } from './import-file.js';
@@ -73,9 +73,7 @@ function sourceOf(file: string, { backup, restoreIndex, hasShards, warn }: Sourc
 }
 
 async function splitKeysIn(file: string): Promise<readonly string[] | undefined> {
-  const { header, close } = await openResource(readFile(file));
-  await close();
-  return header.splitKeys;
+  return (await readResourceHeader(readFile(file))).splitKeys;
 }
 
 async function* stateIn(file: string): AsyncGenerator<Uint8Array, void, undefined> {

@@ -7,11 +7,10 @@ import {
   IdentityMismatchError,
   type MemberOption,
   membersOf,
-  openResource,
   RaftError,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { backoff, errorMessage, raceAbort, type WaitingControl } from '@lolraft/raft-core/internal';
+import { backoff, errorMessage, raceAbort, type WaitingControl, readResourceHeader } from '@lolraft/raft-core/internal';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import type { RestoreFiles } from '../backup/restore-files.js';
 import type { Log } from '../log/log.js';
@@ -123,8 +122,7 @@ export class BootstrapCheck {
   async #mayHaveMember({ name }: Backup, signal: AbortSignal): Promise<boolean> {
     const { archive, members } = this.#options;
     try {
-      const { header, close } = await openResource(archive.get(name, signal));
-      await close();
+      const header = await readResourceHeader(archive.get(name, signal));
       return membersOf(header.configuration).some((old) => members.some(({ address }) => address === old.address));
     } catch (error) {
       if (isDamage(error)) return true;

@@ -1,4 +1,5 @@
-import { CorruptionError, EntryBatch, invariant, openResource } from '@lolraft/raft-core';
+import { CorruptionError, EntryBatch, invariant } from '@lolraft/raft-core';
+import { readResourceHeader } from '@lolraft/raft-core/internal';
 import type { ArchiveDeps } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
 import { type Backup, endOf, lastSegments, listBackups, type Segment } from './parts.js';
@@ -105,8 +106,7 @@ export class LogUpload {
     if (run?.first !== index) return false;
     const { term, time } = EntryBatch.decode(run.first, run.bytes).entry(index);
     try {
-      const { header, close } = await openResource(archive.get(name, signal));
-      await close();
+      const header = await readResourceHeader(archive.get(name, signal));
       return header.term !== term || header.time !== time;
     } catch (error) {
       // The audit replaces a damaged backup.

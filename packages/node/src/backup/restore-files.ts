@@ -6,10 +6,9 @@ import {
   CorruptionError,
   InvalidArgumentError,
   type MaybePromise,
-  openResource,
   type ResourceHeader,
 } from '@lolraft/raft-core';
-import { durationText, scanResource, sizeText } from '@lolraft/raft-core/internal';
+import { durationText, scanResource, sizeText, readResourceHeader } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
 import { searchNewestStates, type StateSearch, type StateTest } from '../archive/newest-states.js';
@@ -204,9 +203,7 @@ async function* scanState(file: string): AsyncGenerator<Uint8Array, void> {
 /** Undefined for a file that was imported, such as one of etcd. The start reports a file that cannot be read. */
 async function headerOf(file: string): Promise<ResourceHeader | undefined> {
   try {
-    const { header, close } = await openResource(createReadStream(file));
-    await close();
-    return header;
+    return await readResourceHeader(createReadStream(file));
   } catch (error) {
     if (error instanceof CorruptionError || (error instanceof Error && 'syscall' in error)) return undefined;
     throw error;

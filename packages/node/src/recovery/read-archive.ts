@@ -1,6 +1,6 @@
 import type { ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
-import { type Archive, openResource, type RaftHost } from '@lolraft/raft-core';
-import { eraOf, errorMessage, raceAbort } from '@lolraft/raft-core/internal';
+import { type Archive, type RaftHost } from '@lolraft/raft-core';
+import { eraOf, errorMessage, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
 import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
 import { type Backup, lastSegments, listBackups, SHARDS } from '../archive/parts.js';
 import { readPositions } from '../archive/positions.js';
@@ -61,8 +61,7 @@ async function newestWrites(
     if (read instanceof Error) damage = read;
     else return { ...source, date, positions: [{ group, index, term: read.at(-1)?.batch.term(index) ?? 0 }] };
   if (damage !== undefined) throw damage;
-  const { header, close } = await openResource(archive.get(backup.name, signal));
-  await close();
+  const header = await readResourceHeader(archive.get(backup.name, signal));
   return { ...source, positions: [{ group, index: header.index, term: header.term }] };
 }
 

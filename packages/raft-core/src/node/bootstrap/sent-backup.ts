@@ -3,7 +3,7 @@ import { DeadlineExceededError, InvalidArgumentError, RaftError } from '../../mo
 import { groupId } from '../../model/ids.js';
 import type { Clock } from '../../ports/clock.js';
 import { abortable } from '../calls/abortable.js';
-import { openResource } from '../snapshots/format/resource.js';
+import { readResourceHeader } from '../snapshots/format/resource.js';
 import type { WaitingNode } from './init-service.js';
 import { restoreDigest, type RestoreSource } from './restore.js';
 
@@ -59,8 +59,7 @@ export async function receiveBackup(
     const stored = await spool.store(received(), (text) => warnings.push(text));
     const digest = await restoreDigest(clock, new Map([[groupId(group), () => abortable(stored(), signal)]]));
     const restore = (await spool.renumber?.(stored)) ?? stored;
-    const { header, close } = await openResource(restore());
-    await close();
+    const header = await readResourceHeader(restore());
     return { restore, digest, index: header.index, space: SPACE_FACTOR * size, warnings };
   } catch (cause) {
     // A client would not get the message of another kind of error.

@@ -198,6 +198,16 @@ export function scanResource(source: AsyncIterable<Uint8Array>, options: Resourc
   return openBlocks(readBlocks(source, otherVersion(options), true));
 }
 
+/** Reads only the beginning of a resource. @throws as `openResource` does. */
+export async function readResourceHeader(
+  source: AsyncIterable<Uint8Array>,
+  options: ResourceOptions = {},
+): Promise<ResourceHeader> {
+  const { header, close } = await openResource(source, options);
+  await close();
+  return header;
+}
+
 function otherVersion({ allowsCheckpoint }: ResourceOptions): number | undefined {
   return allowsCheckpoint === true ? CHECKPOINT_VERSION : undefined;
 }
