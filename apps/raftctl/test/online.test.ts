@@ -224,9 +224,15 @@ describe('commands against a cluster', function () {
       expect(await roles()).to.include({ n4: 'learner' });
       await succeeds('remove', 'n4');
       expect(await roles()).to.have.all.keys('n1', 'n2', 'n3');
-      const { code, err } = await cluster.ctl(['add', 'n4', 'mem:n4']);
-      expect(code).to.equal(2);
-      expect(err).to.match(/raftctl: n4 was removed, and runs with its old data directory/);
+      // Only while n4 is still connected does the leader see its directory. Later, these builds are the obstacle.
+      await until(async () => {
+        const { code, err } = await cluster.ctl(['add', 'n4', 'mem:n4']);
+        const isConnected = /raftctl: n4 was removed, and runs with its old data directory/.test(err);
+        expect(code, err).to.equal(isConnected ? 2 : 1);
+        if (!isConnected) expect(err).to.include('not every member supports cluster version 7');
+        return !isConnected;
+      }, 'n4 is disconnected');
+      expect(await roles()).to.have.all.keys('n1', 'n2', 'n3');
     });
 
     it('prompt before an irreversible change on a terminal, but not in a script', async () => {
