@@ -54,6 +54,22 @@ describe('a recovery or restart while a backup is restored shard by shard', func
     await expectAllKeys(hosts, 'h1');
   });
 
+  it('holds a scheduled backup, and fails the readiness, until the last shard is restored', async () => {
+    await using hosts = new Hosts(THREE);
+    const { resume } = await startStalled(hosts);
+    const runtime = hosts.duties('h1') ?? expect.fail('h1 is down');
+    expect(shardComposition(runtime, 'text').readiness[0]).to.include({ name: 'restore', severity: 'error' });
+    await hosts.until(() => restoreCheck(hosts, 'h1') !== undefined, 'h1 knows of the restore');
+    const atBackup = runtime.untilRestored(new AbortController().signal).then(() => restoreCheck(hosts, 'h1'));
+    await hosts.put('b', 'new');
+    resume();
+    await expectAllKeys(hosts, 'h1');
+    let problem: string | undefined = 'the backup still waits';
+    void atBackup.then((found) => (problem = found));
+    await hosts.until(() => problem !== 'the backup still waits', 'the backup may begin');
+    expect(problem).to.equal(undefined);
+  });
+
   it('names a full quota as what it waits for', async () => {
     await using hosts = new Hosts(['h1']);
     const quota = () => ({ limit: 1, used: 2, isFull: true });
