@@ -65,7 +65,7 @@ export const START: readonly Mutant[] = [
     'the-plan-ignores-a-backup-in-the-archive',
     'rule 21',
     'start-plan',
-    'if (peerHasCluster) return',
-    "if (peerHasCluster || archive === 'backup') return",
+    "return archive === 'backup' ? { type: 'wait', reason: 'backup' } : { type: 'create', membership };",
+    "return { type: 'create', membership };",
   ),
 ];
