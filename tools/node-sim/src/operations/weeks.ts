@@ -10,8 +10,10 @@ import { Production } from './production.js';
 const BURSTS = 12;
 /** Enough segments for a merge. */
 const LONG_BURST = 150;
-/** The most segments that stay of the long burst. */
+/** The most segments that stay of the long burst after a merge. */
 const MAX_SEGMENTS = 100;
+/** The leader merges only after this many uploads. */
+const UPLOADS_PER_MERGE = 60;
 
 /** Bursts of writes, days apart. The archive must merge and prune, and restore each date within its retention. */
 export async function simulateWeeks(world: World): Promise<void> {
@@ -44,10 +46,13 @@ export async function simulateWeeks(world: World): Promise<void> {
       production.writeSome(burst === long ? LONG_BURST : 2, logInterval),
       (burst === long || random.chance(0.3)) && fault(),
     ]);
+    const isMerged = (): boolean => bucket.names('log/').length <= segments + MAX_SEGMENTS;
+    // The burst may end shortly before the next merge.
+    for (let uploads = 0; prune && uploads < UPLOADS_PER_MERGE && !isMerged(); uploads++)
+      await production.writeSome(1, logInterval);
     await production.settle();
     points.push({ date: Date.now(), contents: await production.read() });
-    if (prune)
-      await world.until('old segments are merged', () => bucket.names('log/').length <= segments + MAX_SEGMENTS);
+    if (prune) await world.until('old segments are merged', isMerged);
   }
   await production.checkArchive();
   const retained = points.filter(({ date }) => !prune || date > Date.now() - retention);
