@@ -58,7 +58,7 @@ describe('a deploy', function () {
     await replace('n1', 'other');
     await matches(status, /^n1 .* no +other \(conflict\)/m);
     await replace('n1', 'first', 'slow');
-    await matches(status, /^n1 .* no +slow \(pending\)/m, /no more nodes may fail/);
+    await matches(status, /^n1 .* no +slow \(running\)/m, /no more nodes may fail/);
     nodes.node('n1').process?.kill('SIGHUP');
     await matches(status, /^n1 .* yes +slow$/m, /^n2 .* yes +first$/m, /1 more node may fail/);
     await matches(page, /n1 +up .* yes +slow/, /1 more node may fail/);
