@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { type ResourceHeader, type SnapshotRecord, type SnapshotStore } from '@lolraft/raft-core';
+import type { ResourceHeader, SnapshotRecord, SnapshotStore } from '@lolraft/raft-core';
 import { isCheckpoint, readResourceHeader } from '@lolraft/raft-core/internal';
 
 /** The folder of a data directory in which apps keep their own files. */

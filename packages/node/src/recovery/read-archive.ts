@@ -1,5 +1,5 @@
 import type { ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
-import { type Archive, type RaftHost } from '@lolraft/raft-core';
+import type { Archive, RaftHost } from '@lolraft/raft-core';
 import { eraOf, errorMessage, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
 import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
 import { type Backup, lastSegments, listBackups, SHARDS } from '../archive/parts.js';

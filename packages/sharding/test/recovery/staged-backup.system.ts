@@ -64,10 +64,7 @@ describe('a recovery or restart while a backup is restored shard by shard', func
     await hosts.put('b', 'new');
     resume();
     await expectAllKeys(hosts, 'h1');
-    let problem: string | undefined = 'the backup still waits';
-    void atBackup.then((found) => (problem = found));
-    await hosts.until(() => problem !== 'the backup still waits', 'the backup may begin');
-    expect(problem).to.equal(undefined);
+    expect(await atBackup).to.equal(undefined);
   });
 
   it('names a full quota as what it waits for', async () => {

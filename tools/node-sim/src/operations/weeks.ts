@@ -12,7 +12,7 @@ const BURSTS = 12;
 const LONG_BURST = 150;
 /** The most segments that stay of the long burst after a merge. */
 const MAX_SEGMENTS = 100;
-/** The leader merges only after this many uploads. */
+/** The most uploads between two merges. It is not imported, so that rarer merges fail the check. */
 const UPLOADS_PER_MERGE = 60;
 
 /** Bursts of writes, days apart. The archive must merge and prune, and restore each date within its retention. */
