@@ -1,6 +1,7 @@
-// What to do instead, for the flags and directories of etcd that kvs refuses.
+// What to do instead, for the flags, variables and directories of etcd that kvs does not take.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { environmentName } from '@lolraft/cli/serve';
 
 /** The table in docs/reference/etcd.md has the same rows. */
 const COUNTERPARTS: readonly (readonly [flags: readonly string[], advice: string])[] = [
@@ -35,13 +36,24 @@ const COUNTERPARTS: readonly (readonly [flags: readonly string[], advice: string
   [['--debug'], 'use --log-level debug'],
   [['--metrics'], 'remove it: --http-listen serves all metrics'],
   [['--pre-vote', '--strict-reconfig-check', '--enable-grpc-gateway'], 'remove it: this is always on'],
+  [['--experimental-initial-corrupt-check', '--corrupt-check-time'], 'remove it: the nodes always compare their data'],
+  [['--cipher-suites', '--tls-min-version'], "remove it: the minimum is TLS 1.2, with Node's ciphers"],
   [['--max-txn-ops', '--auth-token', '--auth-token-ttl', '--bcrypt-cost'], 'remove it: this cannot be set'],
-  [['--enable-v2', '--enable-pprof', '--proxy'], 'remove it: kvs lacks this feature'],
+  [['--enable-v2', '--enable-pprof', '--proxy', '--feature-gates'], 'remove it: kvs lacks this feature'],
 ];
 
 export const REFUSED_ETCD_FLAGS: ReadonlyMap<string, string> = new Map(
   COUNTERPARTS.flatMap(([flags, advice]) => flags.map((flag) => [flag, `is a flag of etcd; ${advice}`] as const)),
 );
+
+/**
+ * The variables of `environment` that etcd reads for `flags`, or for a refused flag. Others, such as the
+ * `ETCD_SERVICE_HOST` of Kubernetes, are no settings.
+ */
+export function etcdVariables(environment: NodeJS.ProcessEnv, flags: readonly string[]): string[] {
+  const names = [...flags, ...REFUSED_ETCD_FLAGS.keys()].map((flag) => environmentName('ETCD', { flag }));
+  return names.filter((name) => environment[name] !== undefined).sort();
+}
 
 /** Undefined unless this is a data directory of etcd, or its folder `member`. */
 export function explainEtcdDirectory(directory: string): string | undefined {

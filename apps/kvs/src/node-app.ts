@@ -29,7 +29,7 @@ import { leaseRelayService } from './api/etcd/leases/relay-service.js';
 import { PORT_SETTINGS, type PortSettings, portSettingsOf } from './api/etcd/port-settings.js';
 import type { KvsApp } from './machine/app.js';
 import { EarlyWarnings } from './early-warnings.js';
-import { explainEtcdDirectory, REFUSED_ETCD_FLAGS } from './etcd-counterparts.js';
+import { etcdVariables, explainEtcdDirectory, REFUSED_ETCD_FLAGS } from './etcd-counterparts.js';
 import type { Lessor } from './service/local-store.js';
 import { defaultQuotaBytes } from './machine/quota.js';
 import { quotaReport } from './service/quota-report.js';
@@ -164,7 +164,7 @@ function etcdListenOf(input: RawSettings): string | undefined {
   if (protocol !== scheme)
     throw new InvalidArgumentError(
       scheme === 'http:'
-        ? 'etcdListen begins with https:, but without tlsCert it is http:, unless certFile gives it a certificate'
+        ? 'etcdListen begins with https:, but without tlsCert it is http:, unless --cert-file gives it a certificate'
         : `etcdListen begins with http:, but with ${certificate} it is https:`,
     );
   return host;
@@ -188,6 +188,25 @@ function historyTimeOf(input: RawSettings): number | undefined {
   if (mayLackUnit(value))
     warnOnce(`historyTime has no unit, so it means ${value} milliseconds`, 'write one, as in 24h');
   return milliseconds(value, 'historyTime');
+}
+
+/** etcd's flags for the settings that mean the same. */
+const ETCD_ALIASES = [
+  { flag: '--name <id>', key: 'id' },
+  { flag: '--initial-cluster <list>', key: 'members' },
+  { flag: '--initial-cluster-state <new|existing>', key: 'initial' },
+  { flag: '--initial-cluster-token <token>', key: 'clusterToken' },
+  { flag: '--initial-advertise-peer-urls <url>', key: 'advertise' },
+  { flag: '--listen-client-urls <url>', key: 'etcdListen' },
+  { flag: '--quota-backend-bytes <bytes>', key: 'quotaBytes' },
+] as const;
+
+/** After a move from etcd, a port would otherwise lose its TLS and its client certificates without a sign. */
+function warnOfEtcdVariables(): void {
+  const flags = ['--data-dir', ...[...ETCD_ALIASES, ...PORT_SETTINGS].map(({ flag }) => flag)];
+  const names = etcdVariables(process.env, flags);
+  if (names.length > 0)
+    warnOnce(`kvs ignores ${names.join(', ')}`, 'pass these settings as flags (docs/reference/etcd.md#settings)');
 }
 
 /** The key-value server as the app of a node. */
@@ -265,33 +284,27 @@ export const KVS: NodeApp<KvsSettings> = {
       description: 'with --shards and --access-file, but no TLS: an admin token, by which nodes move keys',
     },
   ],
-  // etcd's flags for the settings that mean the same.
-  aliases: [
-    { flag: '--name <id>', key: 'id' },
-    { flag: '--initial-cluster <list>', key: 'members' },
-    { flag: '--initial-cluster-state <new|existing>', key: 'initial' },
-    { flag: '--initial-cluster-token <token>', key: 'clusterToken' },
-    { flag: '--initial-advertise-peer-urls <url>', key: 'advertise' },
-    { flag: '--listen-client-urls <url>', key: 'etcdListen' },
-    { flag: '--quota-backend-bytes <bytes>', key: 'quotaBytes' },
-  ],
+  aliases: ETCD_ALIASES,
   refusedFlags: REFUSED_ETCD_FLAGS,
   explainDirectory: explainEtcdDirectory,
-  check: (input) => ({
-    maxValueBytes: integer(input, 'maxValueBytes', DEFAULT_MAX_VALUE_BYTES, MAX_VALUE_BYTES),
-    quotaBytes: integer(input, 'quotaBytes', defaultQuotaBytes(), Number.MAX_SAFE_INTEGER),
-    historyTime: historyTimeOf(input),
-    longRevisions: choice(input, 'longRevisions', 'false', ['true', 'false']) === 'true',
-    httpApi: httpApiOf(input),
-    httpMembers: httpMembersOf(input),
-    etcdListen: etcdListenOf(input),
-    etcdMembers: memberUrlsOf(input, 'etcdMembers'),
-    ...portSettingsOf(input),
-    cors: corsOf(input),
-    shards: shardsOf(input),
-    ...placementOf(input),
-    shardTokenFile: text(input, 'shardTokenFile'),
-  }),
+  check(input) {
+    warnOfEtcdVariables();
+    return {
+      maxValueBytes: integer(input, 'maxValueBytes', DEFAULT_MAX_VALUE_BYTES, MAX_VALUE_BYTES),
+      quotaBytes: integer(input, 'quotaBytes', defaultQuotaBytes(), Number.MAX_SAFE_INTEGER),
+      historyTime: historyTimeOf(input),
+      longRevisions: choice(input, 'longRevisions', 'false', ['true', 'false']) === 'true',
+      httpApi: httpApiOf(input),
+      httpMembers: httpMembersOf(input),
+      etcdListen: etcdListenOf(input),
+      etcdMembers: memberUrlsOf(input, 'etcdMembers'),
+      ...portSettingsOf(input),
+      cors: corsOf(input),
+      shards: shardsOf(input),
+      ...placementOf(input),
+      shardTokenFile: text(input, 'shardTokenFile'),
+    };
+  },
   directory: ({ shards }) => (shards === undefined ? undefined : DIRECTORY),
   portFiles: ({ certFile, keyFile, trustedCaFile }) => ({ certFile, keyFile, trustedCaFile }),
   backup: KVS_BACKUP,

@@ -59,7 +59,8 @@ export function proofOf(users: Users, user: string): UserProof {
 export function checkHasUser({ users }: Store, decoded?: DecodedRequest<Command | Query>): void {
   // The nodes themselves query the statistics.
   const isAllowed = decoded?.voucher !== undefined || decoded?.request?.type === 'stats';
-  if (users.areEnabled && !isAllowed) throw new PermissionDeniedError(USERS_ONLY);
+  if (users.areEnabled && !isAllowed)
+    throw new PermissionDeniedError(`${USERS_ONLY}. For kvs's own clients, run "etcdctl auth disable"`);
 }
 
 /**

@@ -70,6 +70,14 @@ describe("the certificate of etcd's port", () => {
     expect(await reads()).to.deep.equal(['refused', 'refused', 200, 401, 401]);
   });
 
+  it("is not taken from etcd's variables, which cause a warning", () => {
+    const [program, ...args] = commandOf('n0', [...nodeFlags(), '--check-config']);
+    const variables = { ETCD_CERT_FILE: 'a.pem', ETCD_SNAPSHOT_COUNT: '5', ETCD_SERVICE_HOST: '10.0.0.1' };
+    const { status, stderr } = spawnSync(program, args, { encoding: 'utf8', env: { ...process.env, ...variables } });
+    expect(status).to.equal(0);
+    expect(stderr).to.include('kvs ignores ETCD_CERT_FILE, ETCD_SNAPSHOT_COUNT: pass these settings as flags');
+  });
+
   it('is refused with settings that would protect less than they say', () => {
     const check = (...flags: readonly string[]): string => {
       const [program, ...args] = commandOf('n0', [...nodeFlags(), ...flags, '--check-config']);
