@@ -8,7 +8,7 @@ import { Journal, textOf } from './support.js';
 describe('a leader whose apply hangs', () => {
   const nodes = testNodes();
 
-  it('hands over, so that writes pass again, and catches up when its app resumes', async () => {
+  it('hands over, so that waiting and new writes pass, and catches up when its app resumes', async () => {
     const locks = new Map<string, Promise<void>>();
     const appOf = (id: string): RaftApp => {
       const journal = new Journal();
@@ -35,14 +35,14 @@ describe('a leader whose apply hangs', () => {
 
     let unlock = (): void => undefined;
     locks.set(leader, new Promise((resolve) => (unlock = resolve)));
-    const held = Promise.allSettled([hanging.raft.write(Buffer.from('b'))]);
+    const held = healthy.write(Buffer.from('b'), { timeout: 60_000 });
     try {
       await until(() => (healthy.raft.status().leader ?? leader) !== leader, 'another node leads', 60_000);
+      expect(textOf((await held).value)).to.equal('ab');
       expect(textOf((await healthy.write(Buffer.from('c'))).value)).to.equal('abc');
     } finally {
       unlock();
     }
-    expect((await held)[0].status).to.equal('fulfilled');
     expect(textOf(await hanging.read(Buffer.from('')))).to.equal('abc');
   }).timeout(90_000);
 });

@@ -481,9 +481,13 @@ export class GroupWrites {
     );
   }
 
-  /** Fails the writes above `committed`, which another leader's entries may replace. */
+  /**
+   * Fails the writes above `committed`, which another leader's entries may replace. If the app hangs, it fails the
+   * committed ones too, so that their clients ask the next leader for the responses.
+   */
   leadershipLost(committed: number): void {
-    this.#proposals.failAppendedAbove(committed, () => new LeadershipLostError());
+    const kept = this.#deps.consensus.state.isApplyStalled ? 0 : committed;
+    this.#proposals.failAppendedAbove(kept, () => new LeadershipLostError());
     this.sessionRoom.failAll(() => new NotLeaderError(this.#deps.consensus.state.leaderElsewhere));
   }
 
