@@ -97,6 +97,8 @@ export class RaftGroup {
    * @throws {RaftError} `DeadlineExceededError`, `AbortedError`, or the reason why the group has stopped.
    */
   async waitForLeader(options: WaitOptions = {}): Promise<NodeId> {
+    if (typeof options !== 'object')
+      throw new InvalidArgumentError('waitForLeader takes options, such as { timeout: 5_000 }');
     warnOfUnknownOptions('RaftGroup.waitForLeader', options, WAIT_OPTIONS);
     const { timeout = Infinity } = options;
     if (typeof timeout !== 'number' || Number.isNaN(timeout))

@@ -1,8 +1,10 @@
-import type { RaftError } from '../../model/errors.js';
+import { DeadlineExceededError, type RaftError } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
 import type { Clock } from '../../ports/clock.js';
 import { bounded, type Settle } from '../calls/bounded-call.js';
 import type { WaitOptions } from '../calls/call-options.js';
+
+const NO_LEADER = 'no leader was known in time: check that a majority of the voters runs, and is connected';
 
 /** The calls that wait until this replica knows a leader. */
 export class LeaderWaiters {
@@ -22,7 +24,7 @@ export class LeaderWaiters {
         },
         reject: (error) => {
           this.#waiters.delete(waiter);
-          reject(error);
+          reject(error.code === 'DEADLINE_EXCEEDED' ? new DeadlineExceededError('not_applied', NO_LEADER) : error);
         },
       });
       this.#waiters.add(waiter);

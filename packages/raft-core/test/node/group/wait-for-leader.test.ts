@@ -41,11 +41,13 @@ describe('waitForLeader', () => {
     const abort = new AbortController();
     const aborted = errorOf(group.waitForLeader({ signal: abort.signal }));
     const closed = errorOf(group.waitForLeader());
-    expect(await settled(errorOf(group.waitForLeader({ timeout: 5000 })))).to.be.instanceOf(DeadlineExceededError);
+    const late = await settled(errorOf(group.waitForLeader({ timeout: 5000 })));
+    expect(late).to.be.instanceOf(DeadlineExceededError).with.property('message').that.includes('a majority');
     abort.abort();
     expect(await aborted).to.be.instanceOf(AbortedError);
     expect(await errorOf(group.waitForLeader({ signal: abort.signal }))).to.be.instanceOf(AbortedError);
     expect(await errorOf(group.waitForLeader({ timeout: NaN }))).to.be.instanceOf(InvalidArgumentError);
+    expect(await errorOf(group.waitForLeader(300 as never))).to.be.instanceOf(InvalidArgumentError);
     await cluster.stop('a');
     expect(await closed).to.be.instanceOf(ClosedError);
     expect(await errorOf(group.waitForLeader())).to.be.instanceOf(ClosedError);
