@@ -27,7 +27,7 @@ export type {
   StatusSource,
   TaskRow,
 } from './diagnosis/report.js';
-export { followBacklogs, MAX_LOAD_STALL, stallProblems } from './diagnosis/stalls.js';
+export { followBacklogs, MAX_LOAD_STALL, stallProblems, withStalls } from './diagnosis/stalls.js';
 export {
   type NodeResponse,
   requestStatus,

@@ -72,6 +72,18 @@ describe('the nodes that may fail', () => {
     expect(stoppable(findingsOf('VVVL', false))).to.equal('');
   });
 
+  it('name the group whose replica applies nothing, and count it as degraded', async () => {
+    let round = 0;
+    const groups = ['A', 'VVV'].map((group) => ({ group, state: 'healthy', leader: '0', members: [] }));
+    const backlogs = [{ node: '2', group: 'VVV', applied: 3, target: 10 }];
+    const found = await followBacklogs(
+      async () => (round++, { ...findingsOf('VVV'), backlogs, groups }),
+      () => round * 5_000,
+    );
+    expect(found.problems[0]).to.deep.include({ detail: 'its replica of VVV stays at index 3', groups: ['VVV'] });
+    expect(found.groups.map(({ group, state }) => `${group} ${state}`)).to.deep.equal(['VVV degraded', 'A healthy']);
+  });
+
   it('depend on whether a follower catches up, however small its lag is', async () => {
     const resultOf = async (step: number): Promise<unknown[]> => {
       let round = 0;

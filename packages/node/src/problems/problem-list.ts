@@ -8,6 +8,7 @@ import {
   type Problem,
   Progress,
   stallProblems,
+  withStalls,
   type StatusSource,
   unknownOf,
   withoutNote,
@@ -59,7 +60,7 @@ export class ProblemList implements Disposable {
     const progress = new Progress();
     this.#survey = new SharedSurvey(async (signal) => {
       const report = await source(signal);
-      return { ...report, problems: [...report.problems, ...stallProblems(progress, report, this.#clock.now())] };
+      return withStalls(report, stallProblems(progress, report, this.#clock.now()));
     }, this.#clock);
   }
 

@@ -11,7 +11,7 @@ const PROBLEMS: ValueDescription = {
 const MAY_FAIL: ValueDescription = {
   type: 'gauge',
   name: 'lol_nodes_may_fail',
-  help: 'How many more nodes may fail, so that every group still commits. 0 if this node cannot know.',
+  help: 'How many more nodes may fail, so that every group of this node still commits. 0 if it cannot know.',
   unit: undefined,
   labels: [],
 };

@@ -68,7 +68,6 @@ export function combineGroups(diagnoses: readonly Diagnosis[], stopped: Iterable
     if (!rows.has(group)) rows.set(group, { group, state: 'stopped', leader: undefined, members: [] });
   const backup = diagnoses[0]?.backup;
   const uncovered = [...rows.keys()].slice(1).sort(compareNames);
-  const rank = ({ state }: GroupRow): number => WORST_FIRST.indexOf(state);
   return {
     problems: combineProblems(diagnoses.flatMap(({ problems }, i) => (i === 0 ? problems : problems.map(withoutNote)))),
     quorums: diagnoses
@@ -78,8 +77,12 @@ export function combineGroups(diagnoses: readonly Diagnosis[], stopped: Iterable
       .flatMap(({ backlogs }) => backlogs)
       .map((each) => ({ ...each, node: hostOfReplica(each.node) })),
     backup: backup && withUncovered(backup, uncovered),
-    groups: [...rows.values()].sort((a, b) => rank(a) - rank(b) || compareNames(a.group, b.group)),
+    groups: [...rows.values()].sort(worstFirst),
   };
+}
+
+export function worstFirst(a: GroupRow, b: GroupRow): number {
+  return WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state) || compareNames(a.group, b.group);
 }
 
 /** Such as `98 healthy, 2 degraded`. */

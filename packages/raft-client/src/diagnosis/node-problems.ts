@@ -13,7 +13,8 @@ import { startingProblem, waitingErrorProblem, waitingNodeId } from './waiting.j
 export const CONNECTION_ADVICE =
   'if this lasts, look for refused connections in the logs. With TLS, each node needs a certificate for its own id ' +
   '(docs/security.md). Otherwise check the network between the nodes';
-const NO_REPLICA = 'start it with this group among its groups. If it has removed its replica, call joinGroup there';
+const NO_REPLICA =
+  'read its log. Start it with this group among its groups, or, if it has removed its replica, call joinGroup there';
 const DROP = 'drop it from the endpoints';
 
 export function groupFlag({ group }: NodeStatus): string {
@@ -118,7 +119,8 @@ function isOutside(id: string, { membership: { members } }: NodeStatus): boolean
 }
 
 function addRemedy({ id, endpoint = 'ADDRESS' }: SurveyedNode, best: NodeStatus): Remedy {
-  return byCommand(`raftctl add ${id === endpoint ? 'ID' : id} ${endpoint}${groupFlag(best)}`, `${DROP}, or run`);
+  const before = best.group === DEFAULT_GROUP ? `${DROP}, or run` : 'call joinGroup or leaveGroup there, or run';
+  return byCommand(`raftctl add ${id === endpoint ? 'ID' : id} ${endpoint}${groupFlag(best)}`, before);
 }
 
 /** Whether the cluster is in its first term at most, and the member has acknowledged no entry: it has lost none. */

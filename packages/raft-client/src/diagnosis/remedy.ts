@@ -33,6 +33,7 @@ export function majorityRemedy(down: readonly string[], withoutData: readonly st
   return byCommand(
     `raftctl recover ${[...down, ...withoutData].map((id) => `--host ${hostOfReplica(id)}`).join(' ')}${flags}`,
     `${steps.join(', and ')}. Only for ${withoutData.length === 0 ? 'nodes that are' : 'data that is'} lost for good:`,
-    ' (unsafe, and restoring an archive may lose less: read docs/runbooks/losing-a-majority.md)',
+    // An archive has only the group `main`, which needs no flag.
+    ` (unsafe${flags === '' ? ', and restoring an archive may lose less' : ''}: read docs/runbooks/losing-a-majority.md)`,
   );
 }

@@ -1,8 +1,10 @@
 import { systemClock, waitFor } from '@lolraft/raft-core/client/internal';
+import { worstFirst } from './groups.js';
 import { errorOf, lagProblem, type Problem } from './problem.js';
 import type { Progress } from './progress.js';
 import { type Backlog, type Findings, worksDespite } from './quorum.js';
 import { byHand } from './remedy.js';
+import type { GroupRow } from './report.js';
 
 /** Milliseconds. The same as the default limit of `/readyz`. */
 const MAX_STALL = 5_000;
@@ -17,17 +19,41 @@ const PAUSE = 200;
  */
 export function stallProblems(progress: Progress, { backlogs = [] }: Partial<Findings>, now: number): Problem[] {
   progress.advance(now);
-  const problems = new Map<string, Problem>();
+  const stalls: Stall[] = [];
   for (const { node, group, applied, isLoading = false, received = 0 } of backlogs) {
     const task = `${node} ${group} ${applied}`;
     const idle = progress.record(task, { snapshot: isLoading ? -received : undefined });
     // Stays true between the attempts to load a snapshot.
     const needsSnapshot = progress.hasMeasured(task, 'snapshot');
-    if (idle <= (needsSnapshot ? MAX_LOAD_STALL : MAX_STALL) || problems.get(node)?.kind === 'applyStalled') continue;
-    const detail = `its replica of ${group} stays at index ${applied}`;
-    problems.set(node, { ...stallProblem(node, needsSnapshot), detail });
+    if (idle > (needsSnapshot ? MAX_LOAD_STALL : MAX_STALL)) stalls.push({ node, group, applied, needsSnapshot });
   }
-  return [...problems.values()];
+  return problemsOf(stalls);
+}
+
+interface Stall extends Pick<Backlog, 'node' | 'group' | 'applied'> {
+  readonly needsSnapshot: boolean;
+}
+
+/** One problem for each node, with all of its stalled groups. */
+function problemsOf(stalls: readonly Stall[]): Problem[] {
+  const byNode = new Map<string, [Stall, ...Stall[]]>();
+  for (const stall of stalls) if (byNode.get(stall.node)?.push(stall) === undefined) byNode.set(stall.node, [stall]);
+  return [...byNode].map(([node, all]) => {
+    const { group, applied, needsSnapshot } = all.find((each) => !each.needsSnapshot) ?? all[0];
+    const detail = `its replica of ${group} stays at index ${applied}`;
+    return { ...stallProblem(node, needsSnapshot), detail, groups: all.map((each) => each.group) };
+  });
+}
+
+/** Adds problems of replicas to the findings, in which their groups then count as degraded. */
+export function withStalls<
+  F extends Pick<Findings, 'problems'> & { readonly groups?: readonly GroupRow[] | undefined },
+>(found: F, stalls: readonly Problem[]): F {
+  const stalled = new Set(stalls.flatMap(({ groups = [] }) => groups));
+  const groups = found.groups?.map(
+    (row): GroupRow => (row.state === 'healthy' && stalled.has(row.group) ? { ...row, state: 'degraded' } : row),
+  );
+  return { ...found, ...(groups && { groups: groups.sort(worstFirst) }), problems: [...found.problems, ...stalls] };
 }
 
 function stallProblem(node: string, isLoading: boolean): Problem {
@@ -61,10 +87,13 @@ export async function followBacklogs<F extends Findings>(
     found = await survey();
     left = [...unexplainedBacklogs(found)].filter(([key, { applied }]) => applied < (first.get(key)?.target ?? 0));
   }
-  const late = new Map<string, Problem>();
-  for (const [key, { node, applied }] of left)
-    late.set(node, applied === first.get(key)?.applied ? stallProblem(node, false) : lagProblem(node));
-  return { ...found, problems: [...found.problems, ...late.values()] };
+  const stalls = problemsOf(
+    left.flatMap(([key, each]) => (each.applied === first.get(key)?.applied ? { ...each, needsSnapshot: false } : [])),
+  );
+  const slow = [...new Set(left.map(([, { node }]) => node))].filter((id) =>
+    stalls.every(({ subject }) => subject !== id),
+  );
+  return withStalls(found, [...stalls, ...slow.map((node) => lagProblem(node))]);
 }
 
 function unexplainedBacklogs({ backlogs, quorums, problems }: Findings): Map<string, Backlog> {

@@ -1,4 +1,5 @@
 import {
+  DEFAULT_GROUP,
   findMember,
   InvalidArgumentError,
   type Member,
@@ -134,7 +135,9 @@ function planGroup(
   const survivorOf = ({ id, store }: Member): Survivor =>
     all.find((each) => each.id === id && each.host.store === store && each.failure === undefined) ??
     refuseRecovery(
-      `${id} responds, but has no working replica of group ${group}: repair it, or stop it and declare it lost too`,
+      `${id} responds, but has no working replica of group ${group}: ` +
+        (group === DEFAULT_GROUP ? '' : `if that group has ended, call removeGroup on ${newest.host.id}. Otherwise `) +
+        'repair it, or stop it and declare it lost too',
     );
   const isLost = ({ id }: Member): boolean => lost.includes(hostOfReplica(id));
   return {
