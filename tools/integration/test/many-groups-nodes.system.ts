@@ -230,6 +230,26 @@ describe('raftctl and the groups of a node that is down', function () {
   });
 });
 
+describe('raftctl init --from', () => {
+  after(() => cluster[Symbol.asyncDispose]());
+
+  it('warns that it has restored only main, if the nodes run groups', async () => {
+    cluster.members = { n1: `ws://127.0.0.1:${(await freePorts(1))[0]}` };
+    const startNode = async (options: object) =>
+      cluster.adopt(await start({ ...cluster.options('n1'), cluster: 'tenants', app: counter, ...options }));
+    await (await startNode({})).write(7);
+    const file = cluster.path('main.backup');
+    expect(await raftctl('snapshot', 'save', file)).to.include({ code: 0 });
+    for (const groups of [undefined, []]) {
+      await cluster.stop('n1');
+      const started = startNode({ groups, bootstrap: 'manual', folder: cluster.path(`new-${groups?.length}`) });
+      const { code, text: said } = await raftctl('init', '--from', file);
+      expect([code, said.includes('only the group main is restored')], said).to.deep.equal([0, groups !== undefined]);
+      await started;
+    }
+  }).timeout(60_000);
+});
+
 describe('raftctl recover of a directory', () => {
   after(() => cluster[Symbol.asyncDispose]());
 

@@ -34,6 +34,7 @@ const warning = (hosts: readonly string[]): string[] => [
   '!! If those hosts are only stopped or cut off, restart or reconnect them instead: then nothing is lost.',
   '!! Each group that has lost its majority goes on from its newest surviving replica. Acknowledged writes that this',
   '!! replica lacks are LOST. Writes in its log that were never acknowledged BECOME committed.',
+  '!! A group that only those hosts have is LOST, and is not listed: restore its backup.',
   '!! Never start the lost directories again: apart from the other hosts, they would serve old data and take writes.',
 ];
 

@@ -20,8 +20,7 @@ import { type Survey, survey, type SurveyDeps } from './survey.js';
 
 /** Sent all at once, the requests for many groups would time out at a busy node, and be repeated. */
 const CONCURRENT_SURVEYS = 16;
-/** Milliseconds for which an attempt in the background waits for the function `app`. Calls for the group wait too. */
-const APP_WAIT = 1_000;
+const NOT_A_MEMBER = 'the group does not exist yet, and only a call of createGroup on one of its members creates it';
 
 /** Why a node is to get a replica. */
 export type Request =
@@ -54,6 +53,11 @@ export class ReplicaCreator {
     this.#deps = deps;
   }
 
+  /** The attempts that wait for their turn. */
+  get waiting(): number {
+    return this.#waiting;
+  }
+
   /** Only one attempt for a group may run at a time. @throws {RaftError} or the error of the app's factory. */
   async attempt(id: GroupId, request: Request, signal: AbortSignal): Promise<Attempt> {
     const { host, replicas, attempts, reservations } = this.#deps;
@@ -71,17 +75,20 @@ export class ReplicaCreator {
       const own = await reportOf(this.#deps, id);
       const ask = (reservation?: Reservation): Promise<Survey> =>
         survey({ ...this.#deps, signal: surveySignal }, id, main, own, reservation);
-      const found = await ask();
-      const decision = decide(found, own);
+      const decision = decide(await ask(), own);
       if (decision.type === 'wait') return decision;
       if (this.#waiting > 0) this.queueMovedAt = this.#deps.clock.now();
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
       if (decision.type !== 'unused') {
         release();
-        return await this.#follow(id, request, decision, found, signal);
+        return await this.#follow(id, request, decision, signal);
       }
       const record = recordOf(initialMembersOf(main, ids));
-      if (!record.some((member) => member.id === host.id) || !this.#mayBootstrap(id, request, main)) return false;
+      if (!record.some((member) => member.id === host.id)) {
+        if (request.type === 'call') this.#deps.log.warn({ group: id }, NOT_A_MEMBER);
+        return false;
+      }
+      if (!this.#mayBootstrap(id, request, main)) return false;
       const reservation = reservationOf(id, host.storeId);
       await reservations.add([reservation]);
       const { incomplete } = await ask(reservation);
@@ -110,13 +117,7 @@ export class ReplicaCreator {
   }
 
   /** For a name that is used. */
-  async #follow(
-    id: GroupId,
-    request: Request,
-    decision: Decision,
-    { incomplete }: Survey,
-    signal: AbortSignal,
-  ): Promise<Attempt> {
+  async #follow(id: GroupId, request: Request, decision: Decision, signal: AbortSignal): Promise<Attempt> {
     const { log } = this.#deps;
     if (request.type === 'call' && request.restore !== undefined) throw usedNameError(id, request.restore);
     if (decision.type === 'member') {
@@ -130,8 +131,7 @@ export class ReplicaCreator {
     }
     if (decision.type === 'gone')
       log.warn({ group: id }, 'the nodes or disks that had this group have left. Its name stays used: choose another');
-    // The host reports a peer's message only once, and that peer may be the one that has not responded.
-    return request.type === 'message' && incomplete !== undefined ? { reason: incomplete } : false;
+    return false;
   }
 
   /** The backup of `main` has no other group, and an empty one would take the name that its own backup needs. */
@@ -148,7 +148,7 @@ export class ReplicaCreator {
 
   async #create(id: GroupId, request: Request, options: ReplicaOptions, signal: AbortSignal): Promise<Attempt> {
     const { replicas } = this.#deps;
-    if (request.type !== 'call' && !(await replicas.prepare(id, options.replica, APP_WAIT, signal)))
+    if (request.type !== 'call' && !(await replicas.prepare(id, options.replica, signal)))
       return { reason: 'the function app has not returned' };
     await replicas.create(id, options, signal);
     return true;

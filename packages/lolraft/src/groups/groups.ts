@@ -38,6 +38,8 @@ const RETRY = { min: 20, max: 1_000 };
 const RETRY_AFTER_ERROR = { min: 200, max: 10_000 };
 /** Milliseconds after which a node logs why it still lacks a replica. */
 const WARNING_DELAY = 5_000;
+/** Milliseconds for which a node ignores the messages of a group that does not list it. */
+const REPORT_INTERVAL = 3_000;
 const BLOCKED = 'the function app, or an earlier call for a group, has not returned';
 
 interface GroupsDeps {
@@ -103,7 +105,26 @@ export class Groups {
   }
 
   startStored(): Promise<void> {
-    return this.#deps.replicas.startStored();
+    return this.#deps.replicas.startStored((id, err) => {
+      this.#deps.log.error({ group: id, err }, 'the group cannot start on this node, which keeps trying');
+      void this.#startInBackground(id);
+    });
+  }
+
+  /** Ends once the replica runs or is removed. The first failure is in the log already. */
+  async #startInBackground(id: GroupId): Promise<void> {
+    const { replicas } = this.#deps;
+    const { signal } = this.#closing;
+    const isStopped = (): boolean => !signal.aborted && replicas.find(id)?.state === 'stopped';
+    const attempt = async (): Promise<void> => {
+      const group = replicas.find(id);
+      if (group?.state === 'stopped' && (await replicas.prepare(id, group.replica, signal)))
+        await replicas.start(group);
+    };
+    for (let failures = 1; isStopped(); failures++) {
+      await waitFor(this.#clock, backoff(RETRY_AFTER_ERROR, failures, Math.random), signal);
+      await Promise.allSettled([this.#enqueue(id, signal, attempt)]);
+    }
   }
 
   /** Call it after the stored groups have started. It waits for no other node, because those may start later. */
@@ -154,14 +175,17 @@ export class Groups {
         });
         // Until a majority has stored the group, it would not survive a stop of this node.
         const group = this.#deps.host.groups.get(id);
-        reason = 'its other members have not created their replicas: read their logs';
+        reason = 'its other members have not created their replicas yet. Repeat the call, or read their logs';
         if (group?.status().membership.index === 0) await group.waitForLeader({ signal: ended });
         return isHere;
       });
     } catch (error) {
       if (!(error instanceof AbortedError) || !expired.signal.aborted) throw error;
-      const outcome = this.#deps.replicas.find(id) === undefined ? 'not_applied' : 'unknown';
-      throw new UnavailableError(`group ${id} is not created: ${reason}`, outcome);
+      const isStored = this.#deps.replicas.find(id) !== undefined;
+      const waiting = this.#running?.creator.waiting ?? 0;
+      if (reason === BLOCKED && waiting > 0) reason = `${waiting} groups wait for their creation: repeat the call`;
+      const message = `group ${id} is ${isStored ? 'stored, but not ready' : 'not created'}: ${reason}`;
+      throw new UnavailableError(message, isStored ? 'unknown' : 'not_applied');
     } finally {
       timer.cancel();
     }
@@ -242,7 +266,7 @@ export class Groups {
     }
   }
 
-  /** It also repeats an attempt that has failed, because a peer's message for the group is reported only once. */
+  /** It also repeats an attempt that has failed. */
   async #createInBackground(id: GroupId, type: 'option' | 'message'): Promise<void> {
     const { log } = this.#deps;
     const { signal } = this.#closing;
@@ -262,7 +286,16 @@ export class Groups {
         if (type === 'option') this.#starting.delete(id);
         await waitFor(this.#clock, backoff(RETRY_AFTER_ERROR, failures, Math.random), signal);
       }
-    (type === 'option' ? this.#starting : this.#reported).delete(id);
+    if (type === 'option') this.#starting.delete(id);
+    else await this.#awaitNextMessage(id);
+  }
+
+  /** The host reports a group once, but a message to a former member may come before the group adds this node again. */
+  async #awaitNextMessage(id: GroupId): Promise<void> {
+    const { host, replicas } = this.#deps;
+    if (replicas.find(id) === undefined) await waitFor(this.#clock, REPORT_INTERVAL, this.#closing.signal);
+    this.#reported.delete(id);
+    host.reportAgain(id);
   }
 
   /** @param onWait is called before each further attempt. */

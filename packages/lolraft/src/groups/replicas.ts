@@ -18,6 +18,8 @@ import { escapeName } from './names.js';
 const FOLDER_PREFIX = 'group-';
 /** Milliseconds for which the start of a node waits for its stored groups. */
 const START_WAIT = 5_000;
+/** Milliseconds for which an attempt in the background waits for the function `app`. Calls for the group wait too. */
+const APP_WAIT = 1_000;
 
 interface Instance {
   readonly app: RaftApp;
@@ -62,22 +64,23 @@ export class Replicas {
     return this.#host.listGroups().find((group) => group.id === id && group.state !== 'removing');
   }
 
-  /** Starts all stored replicas. One that cannot start is logged, and stays stopped. A slow one starts later. */
-  async startStored(): Promise<void> {
+  /** Starts all stored replicas. A slow one starts later. @param onFailure gets each that stays stopped. */
+  async startStored(onFailure: (id: GroupId, error: unknown) => void): Promise<void> {
     const stored = this.#host.listGroups().filter(({ id, state }) => id !== DEFAULT_GROUP && state === 'stopped');
     const kept = new Set(stored.map(({ id, replica }) => folderName(id, replica)));
     for (const name of existsSync(this.#directory) ? await readdir(this.#directory) : [])
       if (name.startsWith(FOLDER_PREFIX) && !kept.has(name)) await this.#deleteFolder(name);
     const started = Promise.all(
-      stored.map(({ id, replica }) =>
-        this.#run(id, replica, undefined, (app) => this.#host.startGroup(id, { app })).catch((err: unknown) =>
-          this.#log.error({ group: id, err }, 'the group cannot start on this node'),
-        ),
-      ),
+      stored.map((group) => this.start(group).catch((error: unknown) => onFailure(group.id, error))),
     );
     await waitAtMost(systemClock(), started, START_WAIT);
     for (const { id } of this.#opening.values())
       this.#log.warn({ group: id }, 'the function app has not returned yet, so the node starts without this group');
+  }
+
+  /** Starts a stored replica. @throws {RaftError} or the error of the app's factory. */
+  start({ id, replica }: HostedGroup): Promise<void> {
+    return this.#run(id, replica, undefined, (app) => this.#host.startGroup(id, { app }));
   }
 
   /** @throws {RaftError} or the error of the app's factory. */
@@ -91,11 +94,11 @@ export class Replicas {
     }
   }
 
-  /** Calls the function `app` for a replica that `create` is to make. @returns whether it has ended in time. */
-  async prepare(id: GroupId, replica: number | undefined, timeout: number, signal: AbortSignal): Promise<boolean> {
+  /** Calls the function `app` ahead of `create` or `start`. @returns whether it has ended in time. */
+  async prepare(id: GroupId, replica: number | undefined, signal: AbortSignal): Promise<boolean> {
     let hasEnded = false;
     const ended = Promise.allSettled([this.#beginOpening(id, folderName(id, replica))]).then(() => (hasEnded = true));
-    await waitAtMost(systemClock(), ended, timeout, signal);
+    await waitAtMost(systemClock(), ended, APP_WAIT, signal);
     return hasEnded;
   }
 

@@ -58,6 +58,32 @@ describe('the groups of a cluster', () => {
     await holds(n4, 'eu', 'a');
   });
 
+  it('get a replica on a node that they add after it has had a message for them', async () => {
+    const [n1, , n3] = await cluster.startThree();
+    await n1.createGroup('pair', { members: ['n1', 'n2'] });
+    await append(n1, 'pair', 'a');
+    const { host } = n3.raft;
+    const add = { type: 'add', id: host.id, address: host.address, role: 'learner' } as const;
+    await nodes.stop('n3');
+    const group = n1.client.group('pair');
+    await group.changeMembership([add]);
+    await group.changeMembership([{ type: 'remove', id: host.id }]);
+    const returned = await cluster.start('n3');
+    // The leader of the pair tells n3 of its removal as soon as they are connected.
+    await append(returned, 'main', 'a');
+    await holds(returned, 'main', 'a');
+    expect(await returned.createGroup('pair')).to.equal(false);
+    await group.changeMembership([{ ...add, role: 'voter' }]);
+    await holds(returned, 'pair', 'a');
+  });
+
+  it('are not created by a node that is no member, which logs that', async () => {
+    const [n1, n2] = await cluster.startThree();
+    expect(await n1.createGroup('far', { members: ['n2', 'n3'] })).to.equal(false);
+    expect(nodes.output).to.match(/n1: .*only a call of createGroup on one of its members creates it.*group: far/);
+    expect(await n2.createGroup('far', { members: ['n2', 'n3'] })).to.equal(true);
+  });
+
   it('are created once, if nodes ask for different members at the same time', async () => {
     const all = await cluster.startThree();
     for (const node of all) await votes(node, 'main');

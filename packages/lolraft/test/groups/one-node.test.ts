@@ -4,25 +4,28 @@ import { expect } from 'chai';
 import { AppError, defineApp, type GroupContext, start } from '../../src/index.js';
 import { durableJournal, Journal } from '../raft-app/support.js';
 import { failure, testNodes } from '../support/cluster.js';
-import { append, GroupNodes, namesOf } from './support.js';
+import { append, GroupNodes, namesOf, votes } from './support.js';
 
 describe('the groups of one node', () => {
   const nodes = testNodes();
   const cluster = new GroupNodes(nodes);
 
-  it('start again with the option, named or not, except those whose app cannot be made', async () => {
+  it('start again with the option, named or not, and as soon as their app can be made', async () => {
     let node = await cluster.start('n1', { groups: ['eu'] });
     expect(await append(node, 'eu', 'a')).to.equal('a');
     for (const id of ['anna', 'anna', 'broken']) expect(await node.createGroup(id)).to.equal(true);
     await append(node, 'anna', 'b');
+    let isBroken = true;
     const app = ({ group }: GroupContext) => {
-      if (group === 'broken') throw new AppError('BROKEN', 'no database');
+      if (group === 'broken' && isBroken) throw new AppError('BROKEN', 'no database');
       return new Journal();
     };
     node = await cluster.restart('n1', { app });
     expect([await append(node, 'eu', 'c'), await append(node, 'anna', 'd')]).to.deep.equal(['ac', 'bd']);
     expect(node.listGroups()).to.deep.include({ id: 'broken', state: 'stopped' });
-    expect(nodes.output).to.match(/cannot start on this node \(group: broken\): no database/);
+    expect(nodes.output).to.match(/cannot start on this node, which keeps trying \(group: broken\): no database/);
+    isBroken = false;
+    await votes(node, 'broken');
 
     node = await cluster.restart('n1', { groups: undefined });
     expect(node.listGroups()).to.deep.include({ id: 'anna', state: 'stopped' });
@@ -85,5 +88,10 @@ describe('the groups of one node', () => {
       expect((await failure(start(options as never))).message).to.include('groups needs a function');
     }
     expect((await failure(cluster.start('n1', { groups: 'eu' as never }))).message).to.include('a list of names');
+  });
+
+  it('refuse an automatic restore, after which all but main would begin empty', async () => {
+    const backup = { to: nodes.path('archive'), restoreIfEmpty: true };
+    expect((await failure(cluster.start('n1', { backup }))).message).to.include('would restore only main');
   });
 });

@@ -275,7 +275,7 @@ export class UnavailableError extends RaftError {
 
 export class GroupNotFoundError extends RaftError {
   constructor(group: string) {
-    super('GROUP_NOT_FOUND', `this host runs no group ${JSON.stringify(group)}`);
+    super('GROUP_NOT_FOUND', `this host runs no group ${JSON.stringify(group)}: it is unknown, removed or stopped`);
   }
 }
 

@@ -238,6 +238,11 @@ export class HostGroups {
     this.#missing.onMessage(group, from, message);
   }
 
+  /** The next message for this group causes `groupMissing` again. */
+  reportAgain(group: GroupId): void {
+    this.#missing.found(group);
+  }
+
   list(): HostedGroup[] {
     const running = [...this.running].map(
       ([id, { failure }]) => ({ id, state: failure === undefined ? 'running' : 'failed' }) as const,

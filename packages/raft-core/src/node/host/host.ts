@@ -671,6 +671,11 @@ export class RaftHost {
     this.#revocations.nodesGroup = group;
   }
 
+  /** @internal For a group that this host may be added to later: emits `groupMissing` again at the next message. */
+  reportAgain(group: GroupId): void {
+    this.#groups.reportAgain(group);
+  }
+
   /** @internal For the code that places groups on this host: these hosts count as members too. */
   useHosts(isHost: HostCheck): void {
     this.#members.isHost = isHost;
