@@ -14,7 +14,7 @@ const COUNTERPARTS: readonly (readonly [flags: readonly string[], advice: string
   [['--peer-trusted-ca-file', '--peer-client-cert-auth'], 'use --tls-ca: nodes with TLS always check each other'],
   [['--peer-cert-allowed-cn', '--peer-cert-allowed-hostname'], 'use --tls-node-name: each node needs its own name'],
   [['--auto-tls', '--peer-auto-tls'], 'make certificates with "raftctl cert"'],
-  [['--listen-metrics-urls'], 'use --http-listen'],
+  [['--listen-metrics-urls'], 'use --http-listen, with one host and port'],
   [['--listen-client-http-urls'], 'use --etcd-listen, which serves both gRPC and JSON'],
   [['--election-timeout'], 'use --election-timeout-min and --election-timeout-max'],
   [['--snapshot-count'], 'use --snapshot-entries'],
@@ -39,6 +39,7 @@ const COUNTERPARTS: readonly (readonly [flags: readonly string[], advice: string
   [['--experimental-initial-corrupt-check', '--corrupt-check-time'], 'remove it: the nodes always compare their data'],
   [['--cipher-suites', '--tls-min-version'], "remove it: the minimum is TLS 1.2, with Node's ciphers"],
   [['--max-txn-ops', '--auth-token', '--auth-token-ttl', '--bcrypt-cost'], 'remove it: this cannot be set'],
+  [['--watch-progress-notify-interval', '--experimental-watch-progress-notify-interval'], 'remove it: it is 5 seconds'],
   [['--enable-v2', '--enable-pprof', '--proxy', '--feature-gates'], 'remove it: kvs lacks this feature'],
 ];
 

@@ -157,7 +157,9 @@ function etcdListenOf(input: RawSettings): string | undefined {
   const value = text(input, 'etcdListen');
   if (value === undefined || !/^https?:/.test(value)) return value;
   if (!URL.canParse(value) || value.includes(','))
-    throw new InvalidArgumentError(`etcdListen takes one address, like 127.0.0.1:2379, not ${JSON.stringify(value)}`);
+    throw new InvalidArgumentError(
+      `etcdListen takes one address, like 127.0.0.1:2379, or 0.0.0.0:2379 for all, not ${JSON.stringify(value)}`,
+    );
   const { protocol, host } = new URL(value);
   const certificate = input['certFile'] === undefined ? 'tlsCert' : 'certFile';
   const scheme = input[certificate] === undefined ? 'http:' : 'https:';
