@@ -81,6 +81,9 @@ describe('the nodes that may fail', () => {
       () => round * 5_000,
     );
     expect(found.problems[0]).to.deep.include({ detail: 'its replica of VVV stays at index 3', groups: ['VVV'] });
+    const quorum = found.quorums[0]!;
+    expect(stoppable(found)).to.equal('2');
+    expect(stoppable({ ...found, quorums: [{ ...quorum, group: 'A' }] })).to.equal('012');
     expect(found.groups.map(({ group, state }) => `${group} ${state}`)).to.deep.equal(['VVV degraded', 'A healthy']);
   });
 

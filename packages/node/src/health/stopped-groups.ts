@@ -21,8 +21,8 @@ export function stoppedGroupsCheck(host: RaftHost): Check {
       const groups = host.stoppedGroups();
       if (groups.length === 0) return undefined;
       return (
-        `it stores ${groupsText(groups)}, which it does not run: look for a failed start in its log, ` +
-        'restart it with all its groups, or remove those that it no longer needs'
+        `it stores ${groupsText(groups)}, which it does not run: mend the cause of a failed start in its log. ` +
+        'If there is none, restart it with all its groups, or remove those that it no longer needs'
       );
     },
   };

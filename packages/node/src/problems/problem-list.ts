@@ -15,6 +15,7 @@ import {
 } from '@lolraft/raft-client/internal';
 import { type Clock, systemClock } from '@lolraft/raft-core';
 import type { FailedCheck } from '@lolraft/raft-core/internal';
+import { groupsSummary } from '../status-page/group-report.js';
 import { SharedSurvey } from './shared-survey.js';
 
 /**
@@ -60,7 +61,8 @@ export class ProblemList implements Disposable {
     const progress = new Progress();
     this.#survey = new SharedSurvey(async (signal) => {
       const report = await source(signal);
-      return withStalls(report, stallProblems(progress, report, this.#clock.now()));
+      const found = withStalls(report, stallProblems(progress, report, this.#clock.now()));
+      return found.groups === undefined ? found : { ...found, summary: groupsSummary(found.groups) };
     }, this.#clock);
   }
 

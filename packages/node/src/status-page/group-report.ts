@@ -67,10 +67,14 @@ export function groupsReport(diagnoses: readonly Diagnosis[], stopped: readonly 
   return {
     ...combined,
     problems: problems.map(withoutNote),
-    summary: [['Groups', groupStatesText(combined.groups)]],
+    summary: groupsSummary(combined.groups),
     notes: changing.length === 0 ? [] : [`${CHANGING} in ${groupsText(changing)}`],
     members: [...rows.values()],
   };
+}
+
+export function groupsSummary(groups: NonNullable<ClusterReport['groups']>): ClusterReport['summary'] {
+  return [['Groups', groupStatesText(groups)]];
 }
 
 function isChanging({ membership }: NodeStatus): boolean {

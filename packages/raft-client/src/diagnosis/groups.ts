@@ -8,7 +8,7 @@ import { withUncovered } from './backup.js';
 import type { Diagnosis } from './diagnose.js';
 import { compareNames, groupsText } from './names.js';
 import { type Problem, withoutNote } from './problem.js';
-import { type Findings, worksDespite } from './quorum.js';
+import { type Findings, workingDespite } from './quorum.js';
 import type { GroupRow } from './report.js';
 import { type Survey, survey } from './survey.js';
 
@@ -103,8 +103,8 @@ function stateOfGroup({ leader, problems, quorums }: Diagnosis): GroupRow['state
   if (leader === undefined) return 'unavailable';
   if (problems.some(({ severity, groups }) => severity === 'error' && groups !== undefined)) return 'degraded';
   if (problems.some(({ severity }) => severity === 'unknown')) return 'unknown';
-  const works = worksDespite(problems);
-  return quorums.every(({ members }) => members.every(works)) ? 'healthy' : 'degraded';
+  const workingIn = workingDespite(problems);
+  return quorums.every((quorum) => workingIn(quorum).length === quorum.members.length) ? 'healthy' : 'degraded';
 }
 
 /** The first of equal problems gives the details and the advice. */

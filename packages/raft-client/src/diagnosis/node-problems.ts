@@ -14,7 +14,7 @@ export const CONNECTION_ADVICE =
   'if this lasts, look for refused connections in the logs. With TLS, each node needs a certificate for its own id ' +
   '(docs/security.md). Otherwise check the network between the nodes';
 const NO_REPLICA =
-  'read its log. Start it with this group among its groups, or, if it has removed its replica, call joinGroup there';
+  'look for a failed start in its log. Otherwise start it with this group among its groups, or call joinGroup there';
 const DROP = 'drop it from the endpoints';
 
 export function groupFlag({ group }: NodeStatus): string {

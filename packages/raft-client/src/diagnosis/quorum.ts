@@ -55,10 +55,14 @@ export function spareVoters<M extends Pick<QuorumMember, 'role'>>(
   return Math.min(...spare);
 }
 
-/** Returns a test of whether a member can acknowledge a write now. */
-export function worksDespite(problems: readonly Problem[]): (member: QuorumMember) => boolean {
-  const impaired = new Set(problems.map(({ impairs }) => impairs));
-  return ({ id, follows }) => follows && !impaired.has(id);
+/** Returns a function that gives the members of a group that can acknowledge a write now. */
+export function workingDespite(problems: readonly Problem[]): (quorum: Quorum) => QuorumMember[] {
+  // An app that hangs in one group works in the others.
+  const stalls = problems.filter(({ kind, groups }) => kind === 'applyStalled' && groups !== undefined);
+  const stalled = new Set(stalls.flatMap(({ impairs, groups = [] }) => groups.map((group) => `${impairs} ${group}`)));
+  const impaired = new Set(problems.filter((each) => !stalls.includes(each)).map(({ impairs }) => impairs));
+  return ({ group, members }) =>
+    members.filter(({ id, follows }) => follows && !impaired.has(id) && !stalled.has(`${id} ${group}`));
 }
 
 /** The first two of these members that a problem separates. */
@@ -90,8 +94,8 @@ function spareConnected(
 export function mayFail({ quorums, problems }: Omit<Findings, 'backlogs'>): number {
   // `stopObstacle` then lets no other node stop.
   if (problems.some(isUnfitBuild)) return 0;
-  const works = worksDespite(problems);
-  const spare = quorums.map(({ members }) => spareConnected(members, members.filter(works), problems));
+  const workingIn = workingDespite(problems);
+  const spare = quorums.map((quorum) => spareConnected(quorum.members, workingIn(quorum), problems));
   return spare.length === 0 ? 0 : Math.max(0, Math.min(...spare));
 }
 
@@ -123,8 +127,11 @@ export function stopObstacle({ quorums, problems }: Findings, node: string): Sto
   const unfit = problems.filter(isUnfitBuild);
   if (unfit[0] !== undefined && unfit.every(({ subject }) => subject !== node))
     return { reason: `the build of another node cannot serve (${unfit[0].text})`, isPermanent: false };
-  const works = worksDespite(problems);
-  const obstacles = quorums.flatMap(({ group, members, isConfirmed }): StopObstacle[] => {
+  const workingIn = workingDespite(problems);
+  const obstacles = quorums.flatMap((quorum): StopObstacle[] => {
+    const { group, members, isConfirmed } = quorum;
+    const working = workingIn(quorum);
+    const works = (member: QuorumMember): boolean => working.includes(member);
     const own = members.filter(({ id }) => id === node);
     const others = members.filter(({ id }) => id !== node);
     const votes = own.some(({ role }) => role !== 'learner');

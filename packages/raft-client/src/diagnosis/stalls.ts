@@ -2,7 +2,7 @@ import { systemClock, waitFor } from '@lolraft/raft-core/client/internal';
 import { worstFirst } from './groups.js';
 import { errorOf, lagProblem, type Problem } from './problem.js';
 import type { Progress } from './progress.js';
-import { type Backlog, type Findings, worksDespite } from './quorum.js';
+import { type Backlog, type Findings, workingDespite } from './quorum.js';
 import { byHand } from './remedy.js';
 import type { GroupRow } from './report.js';
 
@@ -97,10 +97,8 @@ export async function followBacklogs<F extends Findings>(
 }
 
 function unexplainedBacklogs({ backlogs, quorums, problems }: Findings): Map<string, Backlog> {
-  const works = worksDespite(problems);
-  const keys = new Set(
-    quorums.flatMap(({ group, members }) => members.filter(works).map(({ id }) => `${id} ${group}`)),
-  );
+  const workingIn = workingDespite(problems);
+  const keys = new Set(quorums.flatMap((quorum) => workingIn(quorum).map(({ id }) => `${id} ${quorum.group}`)));
   return new Map(
     backlogs.map((each) => [`${each.node} ${each.group}`, each] as const).filter(([key]) => keys.has(key)),
   );

@@ -190,7 +190,7 @@ export const DRIVER: readonly Mutant[] = [
     'committed-writes-are-failed-too',
     'design 5: a locally committed write gets its response',
     'node/group/group-writes',
-    'this.#proposals.failAppendedAbove(committed, () => new LeadershipLostError());',
+    'this.#proposals.failAppendedAbove(kept, () => new LeadershipLostError());',
     'this.#proposals.failAppendedAbove(0, () => new LeadershipLostError());',
   ),
   one(
