@@ -17,7 +17,7 @@ import {
   UnavailableError,
   waitFor,
 } from '@lolraft/raft-core';
-import { because, backoff, linkSignal, raceAbort } from '@lolraft/raft-core/internal';
+import { because, backoff, errorMessage, linkSignal, raceAbort } from '@lolraft/raft-core/internal';
 import { ReplicaCreator, type Request } from './creator.js';
 import { isReservedByAbsent } from './decide.js';
 import { join, leave, type MoveDeps } from './moves.js';
@@ -105,25 +105,29 @@ export class Groups {
   }
 
   startStored(): Promise<void> {
-    return this.#deps.replicas.startStored((id, err) => {
-      this.#deps.log.error({ group: id, err }, 'the group cannot start on this node, which keeps trying');
-      void this.#startInBackground(id);
-    });
+    return this.#deps.replicas.startStored((id, error) => void this.#startInBackground(id, error));
   }
 
-  /** Ends once the replica runs or is removed. The first failure is in the log already. */
-  async #startInBackground(id: GroupId): Promise<void> {
-    const { replicas } = this.#deps;
+  /** Repeats a failed start until the replica runs or is removed. It logs each error that differs from the last. */
+  async #startInBackground(id: GroupId, firstError: unknown): Promise<void> {
+    const { replicas, log } = this.#deps;
     const { signal } = this.#closing;
     const isStopped = (): boolean => !signal.aborted && replicas.find(id)?.state === 'stopped';
+    let logged: string | undefined;
+    const report = (err: unknown): void => {
+      if (!isStopped() || errorMessage(err) === logged) return;
+      logged = errorMessage(err);
+      log.error({ group: id, err }, 'the group cannot start on this node, which keeps trying');
+    };
     const attempt = async (): Promise<void> => {
       const group = replicas.find(id);
       if (group?.state === 'stopped' && (await replicas.prepare(id, group.replica, signal)))
         await replicas.start(group);
     };
+    report(firstError);
     for (let failures = 1; isStopped(); failures++) {
       await waitFor(this.#clock, backoff(RETRY_AFTER_ERROR, failures, Math.random), signal);
-      await Promise.allSettled([this.#enqueue(id, signal, attempt)]);
+      if (this.#running !== undefined) await this.#enqueue(id, signal, attempt).catch(report);
     }
   }
 

@@ -59,7 +59,7 @@ function isLost({ host, replicas }: MoveDeps, id: GroupId, member: Membership['m
 async function waitUntilVoter({ host, remaining }: MoveDeps, id: GroupId): Promise<void> {
   const group = host.groups.get(id);
   if (group === undefined)
-    throw new InvalidArgumentError(`group ${id} is stopped on this node: mend its app and restart, or call leaveGroup`);
+    throw new InvalidArgumentError(`group ${id} is stopped on this node: mend its app, or call leaveGroup`);
   for (;;) {
     if (group.failure !== undefined) throw group.failure;
     const { id: own, membership, leader } = group.status();

@@ -106,17 +106,26 @@ export class Replicas {
   async remove(id: GroupId): Promise<void> {
     await this.#host.removeGroup(id, { evenIfAbsent: true });
     await this.#close(id);
-    await this.#deleteFolder(folderName(id, this.#host.removedReplica(id)));
+    const folder = folderName(id, this.#host.removedReplica(id));
+    // The factory may create the folder again.
+    this.#abandon(folder, () => this.#deleteFolder(folder));
+    await this.#deleteFolder(folder);
   }
 
   /** Call it after the host has closed. */
   async close(): Promise<void> {
-    for (const { id, instance } of this.#opening.values())
-      instance
-        .then((late) => this.#closeInstance(id, late))
-        .catch((err: unknown) => this.#log.error({ group: id, err }, 'the function app failed'));
-    this.#opening.clear();
+    for (const folder of this.#opening.keys()) this.#abandon(folder);
     await Promise.all([...this.#instances.keys()].map((id) => this.#close(id)));
+  }
+
+  /** Closes the result of a running call of the factory, which no replica will take. */
+  #abandon(folder: string, cleanUp?: () => Promise<void>): void {
+    const opening = this.#opening.get(folder);
+    this.#opening.delete(folder);
+    opening?.instance
+      .then((late) => this.#closeInstance(opening.id, late))
+      .finally(() => cleanUp?.())
+      .catch((err: unknown) => this.#log.error({ group: opening.id, err }, 'the function app failed'));
   }
 
   async #run(
@@ -139,7 +148,7 @@ export class Replicas {
   async #open(id: GroupId, folder: string, signal: AbortSignal | undefined): Promise<Instance> {
     const opening = this.#beginOpening(id, folder);
     await raceAbort(Promise.allSettled([opening]), signal);
-    // Another caller has taken the instance, or `close` has.
+    // Another caller has taken the instance, or it is abandoned.
     if (this.#opening.get(folder)?.instance !== opening) throw new ClosedError(`group ${id}`);
     this.#opening.delete(folder);
     return await opening;

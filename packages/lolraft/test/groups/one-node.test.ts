@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { AppError, defineApp, type GroupContext, start } from '../../src/index.js';
 import { durableJournal, Journal } from '../raft-app/support.js';
@@ -30,6 +31,26 @@ describe('the groups of one node', () => {
     node = await cluster.restart('n1', { groups: undefined });
     expect(node.listGroups()).to.deep.include({ id: 'anna', state: 'stopped' });
     expect((await failure(node.createGroup('bert'))).message).to.include('groups: []');
+  });
+
+  it('log each new reason why they cannot start, and close an app that returns after their removal', async () => {
+    await (await cluster.start('n1')).createGroup('anna');
+    const errors = ['first', 'first', 'second'];
+    const late = { folder: '', isClosed: false, resume: () => {} };
+    const app = async ({ group, folder, onClose }: GroupContext) => {
+      if (group === 'main') return new Journal();
+      if (errors.length > 0) throw new AppError('BROKEN', errors.shift()!);
+      await new Promise<void>((resume) => Object.assign(late, { folder, resume }));
+      mkdirSync(folder);
+      onClose(() => (late.isClosed = true));
+      return new Journal();
+    };
+    const node = await cluster.restart('n1', { app });
+    await until(() => late.folder !== '', 'the fourth call of app');
+    expect(nodes.output.match(/(?<=keeps trying \(group: anna\): )\w+/g)).to.deep.equal(['first', 'second']);
+    await node.removeGroup('anna');
+    late.resume();
+    await until(() => late.isClosed && !existsSync(late.folder), 'the late instance is closed and deleted');
   });
 
   it('have folders that differ in more than case, and that go with their replicas', async () => {
