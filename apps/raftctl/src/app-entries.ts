@@ -43,7 +43,7 @@ export function entryCells(entry: ShownEntry): [string, string, string] {
   if (operation !== undefined) return [date, hasNoEffect ? '(no effect)' : '(lol)', printableJson(operation)];
   const parts = [
     input !== undefined && printableJson(input),
-    inputLength !== undefined && `(${inputLength} characters)`,
+    inputLength !== undefined && (inputLength === 0 ? '(private)' : `(${inputLength} characters)`),
     timer !== undefined && `(by the timer ${printable(timer)})`,
     migrations !== undefined && printable(migrations.join(', ')),
     error !== undefined && `(failed: ${printable(error)})`,

@@ -4,6 +4,7 @@ import type { Database } from './database.js';
 import type { Migrations } from './migrations.js';
 import { importFile } from './plain/import-file.js';
 import { reportMigrations } from './report/report-migrations.js';
+import { operatorApp } from './sql/operator-sql.js';
 import type { SqliteDeclaration } from './sql/schema.js';
 import { fingerprintsOf } from './steps/fingerprint.js';
 import { isIndexOnly } from './steps/index-only.js';
@@ -63,6 +64,7 @@ export function sqlite(schema: unknown, wrap?: unknown): SqliteState<object> {
       fingerprints.includes(fingerprint) ? runnableSteps(written, fingerprints.indexOf(fingerprint)) : undefined,
     explainChange: (fingerprint) => (form === 'text' ? undefined : explainChange(fingerprint, written)),
     changesSince: (previous) => changesSince(previous as SqliteDeclaration, database),
+    operatorApp,
     importFile,
     createEngine: (machine, options) => new SqliteEngine(machine, options),
     openCopy,

@@ -206,8 +206,8 @@ export type Migration<S> =
   | { readonly rows: RowMigrations<S> };
 
 /**
- * Milliseconds of processor time after which a call fails with `TIME_LIMIT_EXCEEDED`, or `Infinity`. The defaults are
- * for `replicate: 'changes'`. A log of calls has none.
+ * Milliseconds of processor time after which a call fails with `TIME_LIMIT_EXCEEDED`, or `Infinity`. `defineApp` also
+ * takes a time such as `'5s'`. The defaults are for `replicate: 'changes'`. A log of calls has none.
  */
 export interface TimeLimits {
   /** Only with `replicate: 'changes'`. Keep it well below `consensus.electionTimeoutMin`. Default: 300. */
@@ -219,7 +219,7 @@ export interface TimeLimits {
 }
 
 /** The parts of the argument of `defineApp` that decide what the log holds, and how deploys work. */
-export interface ReplicationOptions<S, Mode> {
+export interface ReplicationOptions<S, Mode, Name extends string = string> {
   /**
    * With `'changes'`, only the leader runs a command, and the log holds what it has changed. With `'calls'`, every node
    * runs it, so it must be deterministic, and each change of it needs a new `version`. Default: `'calls'`.
@@ -236,7 +236,12 @@ export interface ReplicationOptions<S, Mode> {
    */
   readonly waitForVersion?: boolean | undefined;
   /** How long a command or a query may run. A change needs no new version. */
-  readonly timeLimits?: TimeLimits | undefined;
+  readonly timeLimits?: { readonly [N in keyof TimeLimits]?: TimeLimits[N] | string } | undefined;
+  /**
+   * With `'changes'`: the commands whose input stays out of the log and its archive. Their entries still have what they
+   * store, return, throw, and pass to timers and effects. Default: none.
+   */
+  readonly privateInputs?: readonly Name[] | undefined;
 }
 
 /** What the result of `defineApp` has beyond `DeclaredApp`. */

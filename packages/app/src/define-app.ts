@@ -36,6 +36,7 @@ export interface Version {
   readonly migrations: readonly NamedMigration[] | undefined;
   readonly waitsForVersion: boolean;
   readonly timeLimits: CheckedTimeLimits;
+  readonly privateInputs: ReadonlySet<string>;
 }
 
 type Definition = TracingOptions &
@@ -59,6 +60,7 @@ const PARTS: OptionNames<Definition> = {
   migrations: true,
   waitForVersion: true,
   timeLimits: true,
+  privateInputs: true,
 };
 
 export const NAME = /^[\w-]{1,63}$/;
@@ -104,7 +106,7 @@ export function defineApp<
   definition: AppDefinition<S, C, Q, I, E, Name, QueryName, Old, Mapped> &
     TracingOptions &
     NoInfer<CompleteMigration<Old, S, Mapped>> &
-    ReplicationOptions<NoInfer<S>, Mode>,
+    ReplicationOptions<NoInfer<S>, Mode, NoInfer<Name>>,
 ): DeclaredApp<S, C, Q, NoInfer<I>, NoInfer<E>> & ReplicationOf<Mode> {
   return declare(definition as unknown as Definition) as DeclaredApp<S, C, Q, I, E> & ReplicationOf<Mode>;
 }
@@ -141,12 +143,18 @@ function declare(definition: Definition): DeclaredApp {
   const { tracer } = definition;
   const tracing = tracer === undefined ? undefined : new Tracing(tracer);
   if (tracer !== undefined) Object.assign(app, { tracer });
-  versions.set(app, { ...(replicate === 'changes' ? withChanges : withCalls)(app, definition), tracing });
+  const privateInputs = checkedPrivateInputs(app, definition);
+  if (privateInputs.size > 0) Object.assign(app, { privateInputs: [...privateInputs] });
+  versions.set(app, {
+    ...(replicate === 'changes' ? withChanges : withCalls)(app, definition),
+    tracing,
+    privateInputs,
+  });
   return Object.freeze(app);
 }
 
 /** Such an app has a version only to follow `previous`. A spread copies its mode and migrations, but not that. */
-function withChanges(app: DeclaredApp, definition: Definition): Version {
+function withChanges(app: DeclaredApp, definition: Definition): Omit<Version, 'privateInputs'> {
   const previous = definition.previous && versions.get(definition.previous);
   if (definition.previous !== undefined && (previous?.app.name !== app.name || previous.migrations !== undefined))
     throw new InvalidArgumentError(
@@ -177,7 +185,7 @@ function withChanges(app: DeclaredApp, definition: Definition): Version {
   };
 }
 
-function withCalls(app: DeclaredApp, definition: Definition): Version {
+function withCalls(app: DeclaredApp, definition: Definition): Omit<Version, 'privateInputs'> {
   const { migrate, migrations = {} } = definition;
   if (Object.keys({ ...migrations }).length > 0)
     throw new InvalidArgumentError(`migrations of ${app.name} need replicate: 'changes'`);
@@ -197,6 +205,14 @@ function withCalls(app: DeclaredApp, definition: Definition): Version {
     waitsForVersion: definition.waitForVersion === true,
     timedQueries: withClockOrRandom(app.queries),
   };
+}
+
+function checkedPrivateInputs(app: DeclaredApp, { privateInputs = [], replicate }: Definition): ReadonlySet<string> {
+  if (!Array.isArray(privateInputs) || !privateInputs.every((name: string) => Object.hasOwn(app.commands, name)))
+    throw new InvalidArgumentError(`privateInputs must be a list of commands of ${app.name}, such as ['signUp']`);
+  if (privateInputs.length > 0 && replicate !== 'changes')
+    throw new InvalidArgumentError("privateInputs needs replicate: 'changes', because a log of calls needs each input");
+  return new Set(privateInputs);
 }
 
 function checkState(name: string, state: unknown): void {

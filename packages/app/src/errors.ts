@@ -10,6 +10,8 @@ export const LIMIT_EXCEEDED = 'TIME_LIMIT_EXCEEDED';
 
 /** @limit Characters of an error message. A longer one is cut, because it is stored and sent. */
 const MAX_MESSAGE = 2_000;
+/** Characters of a stack after a message that is cut. */
+const MAX_FRAMES = 8_000;
 
 export function versionPending(message: string, options?: AppErrorOptions): AppError {
   return new AppError(VERSION_PENDING, message, options);
@@ -54,10 +56,14 @@ export function errorMessage(error: unknown): string {
   }
 }
 
-/** The stack of an error for the log, or its message. Never throws. */
+/** The stack of an error for the log, or its message. A long message is cut. Never throws. */
 export function errorStack(error: unknown): string {
   try {
-    return error instanceof Error && typeof error.stack === 'string' ? error.stack : errorMessage(error);
+    const stack = error instanceof Error ? error.stack : undefined;
+    if (typeof stack !== 'string') return errorMessage(error);
+    if (stack.length <= MAX_MESSAGE + MAX_FRAMES) return stack;
+    // A library may have changed the message since the stack was made, so the frames are found from the end.
+    return `${stack.slice(0, MAX_MESSAGE)}...${/\n +at .*/s.exec(stack.slice(-MAX_FRAMES))?.[0] ?? ''}`;
   } catch {
     return errorMessage(error);
   }

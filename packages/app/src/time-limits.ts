@@ -1,5 +1,5 @@
-import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
-import type { TimeLimits } from './declaration.js';
+import { checkOptionNames, InvalidArgumentError, toMilliseconds } from '@lolraft/raft-core/client/internal';
+import type { ReplicationOptions, TimeLimits } from './declaration.js';
 
 export type CheckedTimeLimits = Readonly<Record<keyof TimeLimits, number>>;
 
@@ -10,19 +10,23 @@ const WITH_CALLS: CheckedTimeLimits = { command: Infinity, query: Infinity, work
 const [MIN_LIMIT, MAX_LIMIT] = [50, 2 ** 31 - 1];
 
 /** @throws {InvalidArgumentError} */
-export function readTimeLimits(mode: 'calls' | 'changes', options: TimeLimits = {}): CheckedTimeLimits {
+export function readTimeLimits(
+  mode: 'calls' | 'changes',
+  options: ReplicationOptions<never, never>['timeLimits'] = {},
+): CheckedTimeLimits {
   if (Object(options) !== options)
     throw new InvalidArgumentError('timeLimits must be an object, such as { query: 1_000 }');
   checkOptionNames('timeLimits', options, { command: true, query: true, worker: true }, { only: true });
   const defaults = mode === 'changes' ? WITH_CHANGES : WITH_CALLS;
-  const { command = defaults.command, query = defaults.query, worker = defaults.worker } = options;
-  const limits = { command, query, worker };
+  const read = (name: keyof TimeLimits, value = options[name]): number =>
+    value === undefined ? defaults[name] : toMilliseconds(value, `timeLimits.${name}`);
+  const limits = { command: read('command'), query: read('query'), worker: read('worker') };
   for (const [name, value] of Object.entries(limits))
     if (value !== Infinity && !(typeof value === 'number' && value >= MIN_LIMIT && value <= MAX_LIMIT))
       throw new InvalidArgumentError(
         `timeLimits.${name} must be Infinity, or ${MIN_LIMIT} to ${MAX_LIMIT} milliseconds, not ${String(value)}`,
       );
-  if (mode === 'calls' && command !== Infinity)
+  if (mode === 'calls' && limits.command !== Infinity)
     throw new InvalidArgumentError(
       "timeLimits.command needs replicate: 'changes', because nodes differ in their speed",
     );

@@ -49,6 +49,15 @@ const calls = defineApp({
 const changes = defineApp({ ...calls, replicate: 'changes', timeLimits: { command: 100, query: 100 } });
 
 describe('an unexpected error', () => {
+  it('is logged with its stack, but without most of a huge message', () => {
+    const lines: string[] = [];
+    const deps = { log: (line: string) => lines.push(line), onError: undefined, isOwn: () => true };
+    const cause = new Error('\n    at '.repeat(1e6));
+    new BugReports({ ...deps, appliedIndex: () => 1 }).ofCall('query', 'a', new Error('x'.repeat(1e7), { cause }));
+    expect(lines.join().length).to.be.within(2_000, 25_000);
+    expect(lines.join()).to.match(/xxx\.\.\.\n +at .*bugs\.test.*caused by/s);
+  });
+
   for (const [mode, app] of Object.entries({ calls, changes }))
     it(`is reported once in a log of ${mode}, and not again by a replay`, async () => {
       const reported: (readonly [unknown, FailedCall])[] = [];
@@ -155,7 +164,7 @@ describe('a time limit', () => {
       queries: { count },
     };
     for (const replicate of ['calls', 'changes'] as const) {
-      await using cluster = new AppCluster(defineApp({ ...app, replicate, timeLimits: { query: 100 } }), 1);
+      await using cluster = new AppCluster(defineApp({ ...app, replicate, timeLimits: { query: '0.1s' } }), 1);
       cluster.replicaOptions = { incidents: new Incidents(undefined) };
       await cluster.start();
       await cluster.client.commands.add();
@@ -245,7 +254,15 @@ describe('a time limit', () => {
 
   it('is checked by defineApp', () => {
     expect(() => defineApp({ ...calls, timeLimits: { command: 100 } })).to.throw("needs replicate: 'changes'");
-    for (const timeLimits of [5, null, { query: 0 }, { query: '1s' }, { query: NaN }, { other: 100 }])
+    for (const timeLimits of [
+      5,
+      null,
+      { query: 0 },
+      { query: 'soon' },
+      { query: '1ms' },
+      { query: NaN },
+      { other: 100 },
+    ])
       expect(() => defineApp({ ...changes, timeLimits: timeLimits as never })).to.throw('timeLimits');
   });
 });

@@ -98,3 +98,4 @@ export * from './input/index.js';
 export { warnOnce } from './internal/warn-once.js';
 export { Dialler, SLOW_DIAL_MS, SlowDialError, SURVEY_TIMEOUT_MS } from './node/calls/dialler.js';
 export type { ClientDialOptions, EarlyCall } from './ports/client-dial.js';
+export { toMilliseconds } from './input/duration.js';

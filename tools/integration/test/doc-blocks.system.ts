@@ -34,6 +34,8 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   'ts recipe': ['docs/frameworks.md', 6],
   // runbook-drill.system.ts runs it.
   'ts drill': ['docs/runbooks/backup-and-restore.md', 1],
+  // raftctl-sql.system.ts runs it.
+  'sh sqlite': ['docs/runbooks/backup-and-restore.md', 1],
   // Below.
   python: ['docs/other-languages.md', 1],
   'python readme': ['packages/app-bridge/README.md', 1],

@@ -39,12 +39,20 @@ function hashRow(values: readonly SqlValue[], from = 0, to = values.length): num
   return hash;
 }
 
+let rowCount = 0;
+
+/** Counts the changed rows of all connections. Only its growth during a synchronous statement has a meaning. */
+export function digestedRows(): number {
+  return rowCount;
+}
+
 /** Defines the functions of `digestChange`. `add` gets the hash of the new row minus that of the old one. */
 export function defineDigest(connection: Connection, add: (change: number) => void): void {
   const define = (event: Event, change: (values: SqlValue[]) => number): void =>
     connection.define(`_lol_${event}`, false, (...values) => {
       // This stops a statement that changes many rows.
       checkDeadline();
+      rowCount++;
       add(change(values));
       return null;
     });

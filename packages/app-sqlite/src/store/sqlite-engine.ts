@@ -9,6 +9,7 @@ import type {
   Environment,
   MigrationStep,
   RunningQuery,
+  SqlRows,
   StateTransaction,
   TaskRecord,
 } from '@lolraft/app/internal';
@@ -20,6 +21,7 @@ import {
   type AppliedPosition,
   ClosedError,
   type DurableState,
+  invariant,
   type MaybePromise,
   type SnapshotSource,
   type StoredSnapshot,
@@ -28,6 +30,7 @@ import {
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { loadBinding } from '../sql/load-binding.js';
 import { asStorageError, isDamage, isDiskError } from '../sql/errors.js';
+import { select } from '../sql/operator-sql.js';
 import type { RecordedCommand } from '../sql/replay.js';
 import { declarationOf, tablesOf } from '../sql/schema.js';
 import { quoteName } from '../sql/tokens.js';
@@ -414,6 +417,12 @@ export class SqliteEngine implements Engine {
       counts.push([name, Number(rows.flat()[0])]);
     }
     return counts;
+  }
+
+  async select(sql: string, now: number, query: RunningQuery): Promise<SqlRows> {
+    const { file, writer } = this.#store;
+    invariant(file !== undefined, 'only a test cluster has no file, and it allows no SQL of operators');
+    return await select(writer.connection, file.reads.add, sql, now, query);
   }
 
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource {

@@ -79,8 +79,9 @@ export class ChangesMode implements Mode {
     const notNow = this.build.writeRefusal;
     // The Raft client retries a write within its session, and so learns the result of an earlier attempt.
     if (notNow !== undefined) throw versionPending(notNow, { retryable: this.#deploy?.stage !== 'stuck' });
-    if (request.type !== 'call') return entries.ofTask(request);
     const { app } = machine.latest;
+    if (request.type === 'sql') return entries.ofSql(input, app);
+    if (request.type !== 'call') return entries.ofTask(request);
     const { name } = request;
     return entries.ofCall(request, input, app, () => {
       const lacking = this.#lacks(request, 'command');

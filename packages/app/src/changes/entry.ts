@@ -21,7 +21,7 @@ export interface Evaluated {
   readonly sequence?: number | undefined;
   /** The date of the command, if it is not that of the state. */
   readonly now?: number | undefined;
-  /** The length of an input that the entry leaves out. */
+  /** The length of an input that the entry leaves out. It is 0 for a private one, whose length is private too. */
   readonly inputLength?: number | undefined;
 }
 

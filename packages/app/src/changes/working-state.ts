@@ -3,15 +3,22 @@ import { type EntrySlot, sizeText } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
 import { bugError, isUnexpected, versionPending } from '../errors.js';
 import type { CommandInfo, CommandScope } from '../machine/context.js';
-import type { DatabaseEvaluation, RecordedTransaction, StateTransaction } from '../machine/engine.js';
+import type {
+  DatabaseDeclaration,
+  DatabaseEvaluation,
+  RecordedTransaction,
+  StateTransaction,
+} from '../machine/engine.js';
 import { beginEntry, type Commands, evaluate, type Outcome, type Target } from '../machine/evaluate.js';
 import { memoryUsedBy } from '../machine/memory.js';
 import type { Entry } from '../machine/messages.js';
+import { shortenedSqlWrite, SQL_COMMAND } from '../machine/operator-sql.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
-import type { CommandResult, Runner } from '../machine/runner.js';
+import type { CommandCall, CommandResult, Runner } from '../machine/runner.js';
 import type { Meta } from '../machine/snapshot.js';
 import { heapBytesOfRecord, Tasks } from '../machine/tasks.js';
 import type { StateChanges } from '../state/changes.js';
+import { hasDatabase } from '../state/database.js';
 import { cloneState, storeChanges, type StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import type { OwnEntry } from './change-log.js';
@@ -31,6 +38,8 @@ interface Run {
   readonly maxBytes: number;
   /** The heap bytes of the timer that fires. */
   freed?: number;
+  /** See `Operation.sql`. */
+  sql?: 'count' | 'write' | undefined;
   outcome?: Outcome;
   hasRun?: true;
   now?: number;
@@ -68,23 +77,34 @@ export class WorkingState implements Target, Commands {
     const { sequence } = this.meta;
     const run: Run = (this.#run = { maxBytes: slot.maxBytes - Math.min(RESERVED_BYTES, slot.maxBytes >> 1) });
     if (entry.type === 'fire') run.freed = heapBytesOfRecord(this.tasks.get('', entry.id));
+    if (entry.type === 'command') run.sql = entry.sql;
     const info = beginEntry(this, entry, slot.index, MAX_EXPIRED);
     const tasks = recordTasks(this.tasks, () => (run.outcome = evaluate(this, this, entry, input, info)));
     const { outcome } = run;
-    const keepsInput = input.length <= MAX_KEPT_INPUT;
+    const { kept, inputLength } = this.#loggedInput(entry, input);
+    const hasRun = run.hasRun === true && run.sql !== 'count';
     const changes: Evaluated = {
       base: this.#base,
       result: typeof outcome === 'string' ? outcome : undefined,
       error: outcome instanceof AppError ? encodeFailure(outcome) : undefined,
-      hasNotRun: (run.hasRun === undefined && (entry.type === 'command' || entry.type === 'fire')) || undefined,
+      hasNotRun: (!hasRun && (entry.type === 'command' || entry.type === 'fire')) || undefined,
       tasks: tasks.length === 0 ? undefined : tasks,
       sequence: this.meta.sequence === sequence ? undefined : this.meta.sequence,
       now: run.now === info.now ? undefined : run.now,
-      inputLength: keepsInput ? undefined : input.length,
+      inputLength,
     };
     this.#base = baseAfter(slot);
-    const payload = encodeChanges(entry, changes, run.stateText, keepsInput ? input : '');
+    const payload = encodeChanges(entry, changes, run.stateText, kept);
     return { term: slot.term, base: this.#base, entry, changes, state: run.state, statements: run.statements, payload };
+  }
+
+  /** What an entry keeps of its input for readers of the log. */
+  #loggedInput(entry: Entry, input: string): { readonly kept?: string; readonly inputLength?: number } {
+    const name = entry.type === 'command' || entry.type === 'fire' ? entry.name : undefined;
+    if (this.#run.sql === 'count') return {};
+    if (this.#run.sql === 'write') return { kept: shortenedSqlWrite(input, MAX_KEPT_INPUT) };
+    if (name !== undefined && this.#code.privateInputs.has(name)) return { inputLength: 0 };
+    return input.length <= MAX_KEPT_INPUT ? { kept: input } : { inputLength: input.length };
   }
 
   readonly onCommand = (): void => {
@@ -106,7 +126,7 @@ export class WorkingState implements Target, Commands {
   }
 
   #runCommand(name: string, input: string, info: CommandInfo): CommandResult | AppError {
-    const { app, manifest } = this.#code;
+    const { app, commands } = this.#codeToRun();
     const growth = this.#growthCheck(info);
     const commit = (transaction: StateTransaction, scope: CommandScope, result: string): StoredState => {
       const changes = transaction instanceof Transaction ? transaction.changes() : undefined;
@@ -123,11 +143,16 @@ export class WorkingState implements Target, Commands {
       this.#run.now = info.now;
       return changes === undefined ? this.state : storeChanges(this.state, changes);
     };
-    const { commands } = manifest;
     const outcome = this.#runner.command({ app, commands, name, input, info, engine: this.database, commit }, this);
     // An idempotency key would store the app's own error too.
     const lacksMemory = growth?.fitsOutcome === false && outcome instanceof AppError && !isUnexpected(outcome);
     return lacksMemory ? growth.refusal(name) : outcome;
+  }
+
+  #codeToRun(): Pick<CommandCall, 'app' | 'commands'> {
+    const { app, manifest } = this.#code;
+    if (this.#run.sql === undefined || !hasDatabase(app)) return { app, commands: manifest.commands };
+    return { app: (app.state.database as DatabaseDeclaration).operatorApp(app), commands: [SQL_COMMAND] };
   }
 
   /** Undefined below the limit, which one command may thus exceed. */

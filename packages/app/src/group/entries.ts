@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { AppError, type AppHost } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
@@ -13,8 +14,10 @@ import {
   type Stamp,
   UNCHECKED,
 } from '../machine/messages.js';
+import { readSqlWrite, SQL_COMMAND } from '../machine/operator-sql.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import { isDismissible } from '../machine/task-entries.js';
+import { withoutIssueTexts } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { validTrace } from '../tracing.js';
 import type { CallCounts } from './call-counts.js';
@@ -100,12 +103,27 @@ export class Entries {
       // Other code may have accepted the first call with this key, and only the state machine is sure to know that.
       // Likewise for a retry within a session, whose first attempt may have committed.
       if (!(error instanceof AppError) || (idempotency === undefined && !this.rules().mayHaveRun(error))) throw error;
-      refusal = { appCode: error.appCode, message: error.message, data: error.data };
+      const { appCode, message, data: details } = this.#isPrivate(name) ? withoutIssueTexts(error, name) : error;
+      refusal = { appCode, message, data: details };
     }
     // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
     // command.
     const shortName = name.slice(0, MAX_NAME + 1);
     return this.#stamp({ type: 'command', name: shortName, version: UNCHECKED, key, data, idempotency, refusal });
+  }
+
+  #isPrivate(command: string): boolean {
+    return this.#deps.machine.latest.privateInputs.has(command);
+  }
+
+  /** The entry for an operator's SQL. @throws {RaftError} */
+  ofSql(input: string, { version }: DeclaredApp): Uint8Array {
+    const write = readSqlWrite(input);
+    const sql = write.rows === undefined ? 'count' : 'write';
+    return this.#stamp(
+      { type: 'command', name: SQL_COMMAND, version, data: true, sql },
+      encode(write, () => 'the SQL'),
+    );
   }
 
   /** The log gets the output of the schema, so defaults and transforms run once, at the leader. @throws {AppError} */
@@ -139,8 +157,10 @@ export class Entries {
       this.raise.prefer('an idempotency key', { version: KEY_CLOCK_SINCE, waitsForAbsent: false });
     const isNew = meta.mayRaise === true;
     this.raise.require('an idempotency key', { version: DERIVED_IDS_SINCE, waitsForAbsent: !isNew });
+    // The log has a hash of the input, which would confirm a guessed password. It does not have the key itself.
+    const salt = this.#isPrivate(name) ? createHash('sha256').update(`salt ${idempotencyKey}`).digest('hex') : '';
     try {
-      return idempotencyOf(idempotencyKey, name, input, latest.app.idempotency);
+      return idempotencyOf(idempotencyKey, name + salt, input, latest.app.idempotency);
     } catch (error) {
       throw callerError(error, 'COMMAND_FAILED');
     }

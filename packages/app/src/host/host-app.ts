@@ -37,6 +37,8 @@ export interface HostAppOptions {
 export interface SqliteOptions {
   /** For an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
+  /** Lets a caller with the role `admin` read and write the database by `raftctl app sql`. Default: false. */
+  readonly allowSql?: boolean | undefined;
   /**
    * The folder of the app's files, `state/GROUP` in the node's data directory. SQLite needs it. Without it, a node
    * does not remember the call that has ended its process.
@@ -52,7 +54,8 @@ export function hostApp<A extends DeclaredApp>(
   app: A,
   options: OptionsInput<HostAppOptions> & SqliteOptions & ErrorHookOptions = {},
 ): HostedApp<A> {
-  checkOptionNames('hostApp', options, { log: true, sqlite: true, folder: true, onError: true }, { only: true });
+  const names = { log: true, sqlite: true, allowSql: true, folder: true, onError: true } as const;
+  checkOptionNames('hostApp', options, names, { only: true });
   return hostedApp(app, options).hosted;
 }
 
@@ -62,12 +65,12 @@ export function hostedApp<A extends DeclaredApp>(
   options: OptionsInput<HostAppOptions> & SqliteOptions & ErrorHookOptions & Pick<EngineOptions, 'takeDatabase'>,
 ): { readonly hosted: HostedApp<A>; readonly machine: Replica['machine'] } {
   const log = readLog(options.log, (line) => console.error(`${app.name}: ${line}`));
-  const { sqlite, folder, takeDatabase } = options;
+  const { sqlite, allowSql, folder, takeDatabase } = options;
   if (hasDatabase(versionOf(app).app) && (typeof folder !== 'string' || folder === ''))
     throw new InvalidArgumentError(`the state of ${app.name} is SQLite, so hostApp needs the option folder`);
   const workers = new Workers(app);
   const [onError, incidents] = [errorHook(options.onError, log), new Incidents(folder, log)];
-  const replica = new Replica(app, { onError, incidents, log, workers, sqlite, folder, takeDatabase });
+  const replica = new Replica(app, { onError, incidents, log, workers, sqlite, allowSql, folder, takeDatabase });
   const hosted: HostedApp<A> = {
     ...replica.app,
     localStatus: () => replica.requests.status(),

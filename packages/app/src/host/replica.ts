@@ -30,7 +30,7 @@ import { LiveQueries, type RunQuery } from '../live/live-queries.js';
 import { watchService } from '../live/watch-service.js';
 import type { Engine, EngineOptions } from '../machine/engine.js';
 import { memoryLimitOf, memoryUsedBy } from '../machine/memory.js';
-import { DERIVED_IDS_SINCE, hasChanges, isMessage } from '../machine/messages.js';
+import { DERIVED_IDS_SINCE, hasChanges, isMessage, isSqlRequest } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner, type RunnerDeps } from '../machine/runner.js';
 import { keyOrderOf } from '../state/stored-state.js';
@@ -49,6 +49,8 @@ export interface ReplicaOptions extends EngineOptions {
   readonly clock?: AppClock | undefined;
   readonly guard?: Guard | undefined;
   readonly onError?: ErrorHook | undefined;
+  /** See `SqliteOptions`. */
+  readonly allowSql?: boolean | undefined;
   /** Those of the node. Without them, calls have no limits, as a virtual clock needs it. */
   readonly incidents?: Incidents | undefined;
   /** The seed for the random numbers of commands. Random by default. */
@@ -121,7 +123,13 @@ export class Replica {
     const ofCalls = new CallsMode({ ...deps, workers, startedAt: date() });
     const changes = new ChangesMode({ ...deps, callers, isDraining: this.#isDraining });
     this.modes = { class: new ClassMode(machine, ofCalls), calls: ofCalls, changes };
-    this.requests = new Requests({ machine, entries, mode, host: () => this.#host });
+    this.requests = new Requests({
+      machine,
+      entries,
+      mode,
+      host: () => this.#host,
+      allowsSql: options.allowSql === true,
+    });
     this.watches = new LiveQueries(machine, this.#queryOfWatch, log);
     this.app = machine.engine === undefined ? this.#port() : this.#portWith(machine.engine);
   }
@@ -219,6 +227,7 @@ export class Replica {
       validate: (payload, terms) => {
         if (!isMessage(payload)) this.mode.rawApp?.validate?.(payload, terms);
       },
+      roleOfCommand: (payload) => (isSqlRequest(payload) ? 'admin' : 'write'),
       prepareEntry: (payload) => requests.prepare(payload),
       ...(evaluator && { entryEvaluator: evaluator }),
       describeCode: () =>
@@ -241,7 +250,7 @@ export class Replica {
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [
         watchService(() => watches),
-        inspectService({ app: machine.latest.app, replicas: () => [this] }),
+        inspectService({ app: machine.latest.app, allowsSql: this.#options.allowSql, replicas: () => [this] }),
         noticeService(this.#options.incidents, () => [this.#host]),
       ],
       comparison: {

@@ -2,7 +2,8 @@ import { AppError, type AppHost, InvalidArgumentError, type MaybePromise, type R
 import { oldestVersionNeeded } from '../calls/needed-versions.js';
 import type { Entries } from '../group/entries.js';
 import type { Mode } from '../group/mode.js';
-import { decodeRequest, isMessage, type Request, WRITES } from '../machine/messages.js';
+import { decodeRequest, isMessage, isSqlRequest, type Request, WRITES } from '../machine/messages.js';
+import { checkSqlAllowed } from '../machine/operator-sql.js';
 import { decode, encode } from '../state/codec.js';
 import type { ReadSet } from '../state/read-set.js';
 import type { AppStatus } from '../status.js';
@@ -13,6 +14,7 @@ import { countTasks, listFailures, listTasks } from './task-reports.js';
 interface RequestsDeps {
   readonly machine: Machine;
   readonly entries: Entries;
+  readonly allowsSql: boolean;
   /** The one in force. */
   readonly mode: () => Mode;
   /** Undefined until the group has started. */
@@ -31,9 +33,17 @@ export class Requests {
   prepare(payload: Uint8Array): Uint8Array {
     if (this.#deps.entries.isOwn(payload)) return payload;
     if (!isMessage(payload)) return this.#rawApp().prepareEntry?.(payload) ?? new Uint8Array(payload);
-    const { header: request, input } = decodeRequest(payload, WRITES);
+    const { header: request, input } = decodeRequest(payload, isSqlRequest(payload) ? ['sql'] : WRITES);
     this.checkNames(request);
+    if (request.type === 'sql') this.#checkSqlWrite();
     return this.#deps.mode().prepare(request, input);
+  }
+
+  #checkSqlWrite(): void {
+    const { machine, allowsSql } = this.#deps;
+    checkSqlAllowed(machine.latest.app, allowsSql);
+    if (machine.mode !== 'changes')
+      throw new AppError('SQL_REFUSED', "--write needs replicate: 'changes'. With a log of calls, deploy a command");
   }
 
   /** See `RaftApp.query`. @throws {RaftError} */

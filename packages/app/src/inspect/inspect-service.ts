@@ -12,9 +12,10 @@ import { callerError } from '../errors.js';
 import type { Mode } from '../group/mode.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import { textOf } from '../machine/messages.js';
+import { checkSqlAllowed, SQL_COMMAND } from '../machine/operator-sql.js';
 import { PendingQuery } from '../machine/pending-query.js';
 import { type KeyFunctions, shardKeyOfCall } from '../key-functions.js';
-import { decode } from '../state/codec.js';
+import { decode, encode } from '../state/codec.js';
 import { hasDatabase } from '../state/database.js';
 import type { AppReport } from '../status.js';
 import { type AppDescription, type GroupReport, INSPECT_SERVICE, type InspectMethods } from './protocol.js';
@@ -40,6 +41,7 @@ export interface InspectDeps {
   readonly app: DeclaredApp;
   /** Only on shards. */
   readonly keys?: KeyFunctions | undefined;
+  readonly allowsSql?: boolean | undefined;
   /** Those that run on this node. */
   readonly replicas: () => readonly Replica[];
 }
@@ -52,9 +54,13 @@ export function inspectService(deps: InspectDeps): MountedService {
     Describe: method('read', () => describe(deps)),
     ShardKey: method('read', (request) => shardKey(deps, text(request['name']), text(request['input']))),
     Report: method('read', async (request, context) => {
-      const startedAt = performance.now();
-      const { replica } = await upToDate(deps, request, context);
-      return report(replica, () => (context.signal.aborted ? 0 : timeoutOf(context) - performance.now() + startedAt));
+      const timeLeft = timeLeftOf(context);
+      return report((await upToDate(deps, request, context)).replica, timeLeft);
+    }),
+    Select: method('admin', async (request, context) => {
+      checkSqlAllowed(deps.app, deps.allowsSql === true);
+      const timeLeft = timeLeftOf(context);
+      return select((await upToDate(deps, request, context)).replica, text(request['sql']), timeLeft);
     }),
     // The log has the inputs of all callers, also those that no query reveals.
     Log: method('admin', async (request, context) => {
@@ -140,6 +146,24 @@ async function report(replica: Replica, timeLeft: () => number): Promise<GroupRe
   // The error of another member has its id already.
   const own = error !== undefined && host !== undefined && { upgradeError: `${host.node}: ${error}` };
   return { report: { ...replica.report(), ...own }, tables };
+}
+
+/** It has the time limit of the app's own statements in the worker thread. */
+async function select({ machine }: Replica, sql: string, timeLeft: () => number): Promise<string> {
+  const { engine, usesEngine, runner } = machine;
+  if (engine === undefined || !usesEngine) throw new UnavailableError('the app has no database yet', 'not_applied');
+  const query = new PendingQuery(SQL_COMMAND, timeLeft);
+  const limited = { kind: 'query', name: SQL_COMMAND, input: sql } as const;
+  query.limits = {
+    ofThread: () => runner.limits?.limitThread(limited, (error) => query.abort(error)),
+    ofCallbacks: () => undefined,
+  };
+  return encode(await query.settleWith(engine.select(sql, Date.now(), query)), () => 'the result');
+}
+
+function timeLeftOf(context: MethodContext): () => number {
+  const deadline = performance.now() + timeoutOf(context);
+  return () => (context.signal.aborted ? 0 : deadline - performance.now());
 }
 
 function timeoutOf({ remaining }: MethodContext): number {

@@ -61,5 +61,7 @@ export interface InspectMethods {
   /** `input` is encoded by the codec. */
   ShardKey(request: { readonly name: string; readonly input: string }): string;
   Report(request: { readonly group: string }): GroupReport;
+  /** Gives `SqlRows`, encoded by the codec. */
+  Select(request: { readonly group: string; readonly sql: string }): string;
   Log(request: { readonly group: string } & LogQuery): LogPage;
 }

@@ -14,6 +14,7 @@ import type { DatabaseSchema, SqlStep } from '../state/database.js';
 import type { MigrationReport } from '../state/migration-report.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { BackupContents } from './backup.js';
+import type { SqlRows } from './operator-sql.js';
 import type { Meta } from './snapshot.js';
 import type { Tasks } from './tasks.js';
 import type { Manifest } from '../manifest.js';
@@ -153,6 +154,8 @@ export interface Engine {
   applyMigrations(recorded: string): void;
   /** The size of each table of the app. It does not block this thread if the database is in a file. */
   countRows(query: RunningQuery): Promise<[table: string, rows: number][]>;
+  /** Runs an operator's SELECT like `countRows`. `now` is in milliseconds since 1970. @throws {RaftError} */
+  select(sql: string, now: number, query: RunningQuery): Promise<SqlRows>;
   /** A stable view, as lines of a snapshot: JSON arrays of `DATABASE`, the name of a table or null, and rows. */
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource;
   load(snapshot: StoredSnapshot): Promise<DatabaseLoader>;
@@ -183,6 +186,8 @@ export interface EngineOptions {
 export interface DatabaseDeclaration extends DatabaseSchema {
   /** Touches no file. @throws {InvalidArgumentError} */
   createEngine(machine: EngineMachine, options: EngineOptions): Engine;
+  /** An app with the database of `app`, whose only command is `SQL_COMMAND`. */
+  operatorApp(app: DeclaredApp): DeclaredApp;
   /** Converts a plain SQLite file into a backup, and returns its path. @throws {RaftError} that names all problems. */
   importFile(app: DeclaredApp, options: CopyOptions): Promise<string>;
   /** For the development mode: copies the closed database of a node. @throws {CorruptionError} */

@@ -22,6 +22,9 @@ const EXTENDED_FORMAT = 2;
 const CHANGES_FORMAT = 3;
 /** The same layout, for a snapshot or piece with a `KeyClock`. Older builds would take its times for dates. */
 const KEY_CLOCK_FORMAT = 4;
+/** The same layout, for a request of the type `sql`. It is never stored, and it alone decides the caller's role. */
+const SQL_FORMAT = 0x80;
+const FORMATS: readonly unknown[] = [FORMAT, EXTENDED_FORMAT, CHANGES_FORMAT, KEY_CLOCK_FORMAT, SQL_FORMAT];
 const HEAD_BYTES = 3;
 
 /** The version of a command whose input no schema has checked. Such an entry is always refused. */
@@ -56,7 +59,7 @@ export const WRITES = ['call', 'retry', 'dismiss', 'drop'] as const;
 
 /** A client request. `name` is the command, the query, or the key of a task. Only shards support `locate`. */
 export interface Request {
-  readonly type: (typeof WRITES)[number] | 'query' | 'status' | 'failures' | 'tasks' | 'locate';
+  readonly type: (typeof WRITES)[number] | 'sql' | 'query' | 'status' | 'failures' | 'tasks' | 'locate';
   readonly app: string;
   readonly cluster: string;
   /** The version of the client's code. */
@@ -198,6 +201,8 @@ export type Operation = { readonly key?: string | undefined } & (
       /** See `Request.data`. */
       readonly data?: true | undefined;
       readonly idempotency?: Idempotency | undefined;
+      /** Set for an operator's SQL, and not for a command of the app. Only the leader acts on it. */
+      readonly sql?: 'count' | 'write' | undefined;
       /** Why the leader refuses a call with an idempotency key. It is the response, unless the key has a result. */
       readonly refusal?: { readonly appCode: string; readonly message: string; readonly data?: unknown } | undefined;
     }
@@ -259,6 +264,10 @@ export function hasChanges(message: Uint8Array): boolean {
   return message[2] === CHANGES_FORMAT;
 }
 
+export function isSqlRequest(bytes: Uint8Array): boolean {
+  return isMessage(bytes) && bytes[2] === SQL_FORMAT;
+}
+
 export function isMessage(bytes: Uint8Array): boolean {
   return bytes[0] === MARK[0] && bytes[1] === MARK[1];
 }
@@ -278,6 +287,11 @@ export function encodeKeyClockMessage(header: object, body = ''): Uint8Array {
   return frame(KEY_CLOCK_FORMAT, header, body);
 }
 
+/** See `SQL_FORMAT`. @param input an encoded `SqlWrite`. */
+export function encodeSqlRequest(header: Omit<Request, 'type'>, input: string): Uint8Array {
+  return frame(SQL_FORMAT, { ...header, type: 'sql' }, input);
+}
+
 function frame(format: number, header: object, body: string): Uint8Array {
   const bytes = Buffer.from(`...${header === last?.header ? last.text : JSON.stringify(header)}\n${body}`);
   bytes[0] = MARK[0];
@@ -291,7 +305,7 @@ let last: { readonly text: string; readonly header: unknown } | undefined;
 
 /** The header must not be changed. @throws {UnknownEntryError} on a newer format. @throws {SyntaxError} */
 export function decodeMessage<H>(bytes: Uint8Array): Message<H> {
-  if (bytes[2] !== FORMAT && !isExtended(bytes) && !hasChanges(bytes) && bytes[2] !== KEY_CLOCK_FORMAT)
+  if (!FORMATS.includes(bytes[2]))
     throw new UnknownEntryError(`a declared app has written format ${String(bytes[2])}: run a newer build of lol`);
   const message = textOf(bytes, HEAD_BYTES);
   const end = message.indexOf('\n');

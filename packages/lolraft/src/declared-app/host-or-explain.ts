@@ -19,12 +19,12 @@ import type { CheckedOptions } from '../node/options.js';
  * also lists all problems of the file, so that one correction is enough.
  */
 export async function hostOrExplain<A extends DeclaredApp>(
-  { app, log, sqlite, onError, restore: file }: CheckedOptions & { readonly app: A },
+  { app, log, sqlite, allowSql, onError, restore: file }: CheckedOptions & { readonly app: A },
   folder: string,
   takeDatabase: EngineOptions['takeDatabase'],
 ): Promise<HostedApp<A>> {
   try {
-    return hostedApp(app, { log, sqlite, folder, onError, takeDatabase }).hosted;
+    return hostedApp(app, { log, sqlite, allowSql, folder, onError, takeDatabase }).hosted;
   } catch (error) {
     if (!(error instanceof InvalidArgumentError) || !hasDatabase(app)) throw error;
     if (typeof file !== 'string' || !existsSync(file) || !(await isSqliteFile(file))) throw error;

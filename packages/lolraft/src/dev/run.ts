@@ -44,7 +44,7 @@ export async function startRun<A extends DeclaredApp>(options: Options<A>): Prom
     // This comes first, so that a wrong schema or binding is an error, and no reason to move data aside.
     const hosted = hostDevelopmentApp(
       app,
-      { log, sqlite, onError: options.onError, folder: stateFolder(folder, run) },
+      { log, sqlite, allowSql: options.allowSql, onError: options.onError, folder: stateFolder(folder, run) },
       onChange,
       renameSync,
     );

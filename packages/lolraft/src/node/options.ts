@@ -83,6 +83,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly onError?: ErrorHookOptions['onError'];
   /** Required for an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;
+  /** For an app in SQLite: lets a caller with the role `admin` run `raftctl app sql`. Default: false. */
+  readonly allowSql?: boolean | undefined;
   /**
    * Serves `/livez`, `/readyz` and `/metrics`, without TLS or tokens: on this port of the loopback interface, or on
    * `host:port`. `node.httpUrl` has the URL. Default: not served.

@@ -130,6 +130,7 @@ const RULES: Rules = {
   ),
   backup: (value, _, warn) => readBackup(value, warn),
   drill: aBoolean,
+  allowSql: aBoolean,
   onError: rule('a function', (value) => typeof value === 'function'),
   // The sharded app checks the contents.
   shards: rule('an object, such as { replicas: 3 }', (value) => typeof value === 'object'),

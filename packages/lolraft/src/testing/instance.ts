@@ -214,10 +214,14 @@ export class Instance {
   }
 }
 
-/** The input is undefined if an entry with changes has left it out. */
+/** The input is undefined if an entry with changes has left it out, and for an operator's SQL. */
 function readCall(payload: Uint8Array): { readonly entry: Entry; readonly input: string | undefined } {
   const { header: entry, input: body } = decodeMessage<Entry>(payload);
   if (!hasChanges(payload)) return { entry, input: body };
   const { changes, input } = decodeChanges(body);
-  return { entry, input: changes.base !== undefined && changes.inputLength === undefined ? input : undefined };
+  const isOfApp = entry.type !== 'command' || entry.sql === undefined;
+  return {
+    entry,
+    input: isOfApp && changes.base !== undefined && changes.inputLength === undefined ? input : undefined,
+  };
 }

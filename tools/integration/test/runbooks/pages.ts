@@ -14,9 +14,10 @@ export function stepsOf(page: string, heading?: string): Block[] {
   const lines = textOf(page).split('\n');
   const headingOf = ({ line }: Block) => lines.slice(0, line).findLast((text) => text.startsWith('##'));
   const blocks = blocksOf(path.join(FOLDER, page)).filter(
-    // runbook-drill.system.ts runs that program.
+    // runbook-drill.system.ts and raftctl-sql.system.ts run those two.
     (block) =>
-      block.language !== 'ts drill' && (heading === undefined || headingOf(block)?.replace(/^#+ /, '') === heading),
+      !['ts drill', 'sh sqlite'].includes(block.language) &&
+      (heading === undefined || headingOf(block)?.replace(/^#+ /, '') === heading),
   );
   if (blocks.length === 0) throw new Error(`${page} has no commands${heading === undefined ? '' : ` in "${heading}"`}`);
   return blocks;

@@ -47,13 +47,26 @@ const LOG_HELP = `
 The newest command comes last. The log reaches back to its last compaction. A failed command has its code.
 With a log of calls, the leader knows only the failures that it has applied since its start.
 It has the input of a timer only if the command has a schema.
-With replicate: 'changes', it omits long inputs, and lists migrations under the name "(migration)".
+With replicate: 'changes', it omits long and private inputs, and lists migrations under the name "(migration)".
 On shards, the commands of all groups are merged by date, unless --group names one.
 
 Examples:
   raftctl app log
   raftctl app log --failed
   raftctl app log --name cancel --limit 100 --json
+`;
+
+const SQL_HELP = `
+It needs an app in SQLite, and nodes with the option allowSql. Without --write, it runs one SELECT in the leader's
+worker thread. The table cuts long values; --json has them whole.
+
+With --write, which needs replicate: 'changes', it shows how many rows would change, and asks. It then commits all
+statements as one command, unless that number has changed. "raftctl app log" lists it under the name "(sql)".
+
+Examples:
+  raftctl app sql 'SELECT id, email FROM users LIMIT 10'
+  raftctl app sql --write 'UPDATE users SET banned = 1 WHERE id = 7'
+  raftctl app sql --write --file rows.sql
 `;
 
 const EXPORT_HELP = `
@@ -155,6 +168,14 @@ export function appCommand(calls: Calls): Command {
       .option('--failed', 'only commands that have failed')
       .addHelpText('after', LOG_HELP)
       .action(action(async () => (await import('./log.js')).log)),
+    new Command('sql')
+      .description('read or change the database of an app in SQLite; needs the role admin')
+      .argument('[sql]', 'the SQL, or - for standard input')
+      .option('--file <file>', 'read the SQL from this file')
+      .option('--write', 'let it change rows')
+      .option('--yes', 'with --write: do not ask for confirmation')
+      .addHelpText('after', SQL_HELP)
+      .action(action(async () => (await import('./sql.js')).sql)),
     exportCommand(calls),
   ];
   const app = new Command('app').description('look into a declared app, and call it').addHelpText('after', HELP);

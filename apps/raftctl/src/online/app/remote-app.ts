@@ -1,14 +1,30 @@
 import { type DeclaredApp, DeclaredClient, defineApp } from '@lolraft/app';
-import { type AppDescription, encode, INSPECT_SERVICE, type InspectMethods, textOf } from '@lolraft/app/internal';
+import {
+  type AppDescription,
+  decode,
+  decodeResult,
+  encode,
+  encodeSqlRequest,
+  INSPECT_SERVICE,
+  type InspectMethods,
+  SQL_COMMAND,
+  type SqlCount,
+  type SqlRows,
+  type SqlWrite,
+  textOf,
+} from '@lolraft/app/internal';
 import { describeFailure, EXIT } from '@lolraft/cli';
 import type { RaftClient } from '@lolraft/raft-client';
-import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, RaftError, unwrapResponse } from '@lolraft/raft-core';
 import { ShardClient } from '@lolraft/sharding/client';
 import { shardApp, ShardedAppClient } from '@lolraft/sharding/declared';
 import type { OnlineCall } from '../../command.js';
 
 const NO_SERVICE =
   'this cluster runs no declared app, or a node has an older build of lol: check --endpoints, or upgrade all nodes';
+
+const LEADER = { leader: true, idempotent: true };
+const ANY_NODE = { ...LEADER, leader: false };
 
 type StandIn = DeclaredApp<object, Functions, Functions>;
 type Functions = Record<string, (state: object, input: unknown) => unknown>;
@@ -54,9 +70,33 @@ export class RemoteApp implements AsyncDisposable {
     }
     if (description.isSharded) {
       const request = { name, input: encode(input, () => `the input of ${name}`) };
-      this.#shardKey = await inspect(this.#call.client, 'ShardKey', request, false);
+      this.#shardKey = await inspect(this.#call.client, 'ShardKey', request, ANY_NODE);
     }
     return this.client[plural][name]?.(input);
+  }
+
+  /** @throws {RaftError} */
+  async readSql(sql: string): Promise<SqlRows> {
+    const { client, connection } = this.#sqlCall();
+    // A statement that has ended one node's process must not go to the next.
+    const options = { leader: true, idempotent: false };
+    return decode(await inspect(client, 'Select', { group: connection.group, sql }, options)) as SqlRows;
+  }
+
+  /** The client's session applies it once, however often it is sent. @throws {RaftError} */
+  async writeSql(write: SqlWrite): Promise<SqlCount> {
+    const { name: app, cluster = app, version } = this.description;
+    const request = encodeSqlRequest(
+      { app, cluster, version, name: SQL_COMMAND },
+      encode(write, () => 'the SQL'),
+    );
+    return decodeResult(unwrapResponse((await this.#sqlCall().client.write(request)).value)) as SqlCount;
+  }
+
+  #sqlCall(): OnlineCall {
+    const { name, storage } = this.description;
+    if (storage === 'sqlite') return this.#call;
+    throw new InvalidArgumentError(`the state of ${name} is in memory: query a file of "raftctl app export"`);
   }
 
   /** The groups that serve the app. */
@@ -70,7 +110,7 @@ export class RemoteApp implements AsyncDisposable {
 
   /** Calls the leader of a group. */
   inGroup<M extends 'Report' | 'Log'>(method: M, request: RequestOf<M>): Promise<ReturnType<InspectMethods[M]>> {
-    const send = (client: RaftClient) => inspect(client, method, request, true);
+    const send = (client: RaftClient) => inspect(client, method, request, LEADER);
     return this.client instanceof ShardedAppClient
       ? this.client.shards.inGroup(request.group, send)
       : send(this.#call.client);
@@ -97,12 +137,12 @@ export async function withApp(call: OnlineCall, run: (app: RemoteApp) => Promise
 }
 
 async function describe({ client, connection }: OnlineCall): Promise<AppDescription> {
-  const description = await inspect(client, 'Describe', {}, false);
-  if (description.replicate === 'changes') return await inspect(client, 'Describe', {}, true);
+  const description = await inspect(client, 'Describe', {}, ANY_NODE);
+  if (description.replicate === 'changes') return await inspect(client, 'Describe', {}, LEADER);
   if (description.cluster !== undefined) return description;
   const { transport, endpoints, timeout, credential } = connection;
   await using shards = new ShardClient({ transport, endpoints, timeout, credential });
-  return await shards.callAt('', (group) => inspect(group, 'Describe', {}, true));
+  return await shards.callAt('', (group) => inspect(group, 'Describe', {}, LEADER));
 }
 
 type RequestOf<M extends keyof InspectMethods> = Parameters<InspectMethods[M]>[0];
@@ -111,10 +151,10 @@ async function inspect<M extends keyof InspectMethods>(
   client: RaftClient,
   method: M,
   request: RequestOf<M>,
-  leader: boolean,
+  options: typeof LEADER,
 ): Promise<ReturnType<InspectMethods[M]>> {
   const payload = Buffer.from(JSON.stringify(request));
-  const response = await client.call(INSPECT_SERVICE, method, payload, { leader, idempotent: true });
+  const response = await client.call(INSPECT_SERVICE, method, payload, options);
   return JSON.parse(textOf(response)) as ReturnType<InspectMethods[M]>;
 }
 

@@ -1,0 +1,73 @@
+import { readFile } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
+import { ROW_COUNT_DIFFERS, type SqlCount } from '@lolraft/app/internal';
+import { commandProcess, decodeText, EXIT, printableJson, table } from '@lolraft/cli';
+import { withFileError } from '@lolraft/cli/backup';
+import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import type { Call } from '../../command.js';
+import { valueToJson } from '../../json-values.js';
+import type { RemoteApp } from './remote-app.js';
+
+interface Flags {
+  readonly file?: string;
+  readonly write?: true;
+  readonly yes?: true;
+}
+
+/** A longer value would pad all rows of its column. */
+const MAX_CELL = 200;
+
+export async function sql(app: RemoteApp, call: Call<Flags>, argument: string | undefined): Promise<number> {
+  const text = await readText(argument, call.options.file);
+  return await (call.options.write === true ? write : read)(app, call, text);
+}
+
+async function readText(argument: string | undefined, file: string | undefined): Promise<string> {
+  if (file !== undefined && argument === undefined)
+    return decodeText(await withFileError(`${file} cannot be read`, readFile(file)));
+  if (file !== undefined || argument === undefined)
+    throw new InvalidArgumentError('give the SQL either as one argument in quotes, or by --file');
+  return argument === '-' ? decodeText(await buffer(commandProcess().stdin)) : argument;
+}
+
+async function read(app: RemoteApp, call: Call, text: string): Promise<number> {
+  const { columns, rows } = await app.readSql(text);
+  call.show(
+    () => table([columns, ...rows.map((row) => row.map(cellOf))]),
+    () => ({ columns, rows: valueToJson(rows) }),
+  );
+  return EXIT.ok;
+}
+
+function cellOf(value: unknown): string {
+  if (value instanceof Uint8Array) return `(${value.length} bytes)`;
+  const text = value === null ? 'NULL' : typeof value === 'object' ? printableJson(value) : String(value as string);
+  return text.length > MAX_CELL ? `${text.slice(0, MAX_CELL)}... (${text.length} characters)` : text;
+}
+
+async function write(app: RemoteApp, call: Call<Flags>, text: string): Promise<number> {
+  let count = await app.writeSql({ sql: text }).catch(countIn);
+  if (count.rows > 0) {
+    if (!call.json) call.terminal.note(`this would change ${rowsText(count)}`);
+    if (call.options.yes !== true && !(await call.confirm('commit it? [y/N] ', '--yes'))) {
+      call.terminal.note('raftctl: nothing was changed');
+      return EXIT.failed;
+    }
+    count = await app.writeSql({ sql: text, rows: count.rows });
+  }
+  call.show(
+    () => `changed ${rowsText(count)}`,
+    () => count,
+  );
+  return EXIT.ok;
+}
+
+function countIn(error: unknown): SqlCount {
+  if (error instanceof AppError && error.appCode === ROW_COUNT_DIFFERS) return error.data as SqlCount;
+  throw error;
+}
+
+function rowsText({ rows, direct }: SqlCount): string {
+  const indirect = rows > direct ? `, ${rows - direct} of them by triggers or foreign keys` : '';
+  return `${rows} ${rows === 1 ? 'row' : 'rows'}${indirect}`;
+}

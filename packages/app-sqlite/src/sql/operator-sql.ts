@@ -1,0 +1,96 @@
+// The statements of `raftctl app sql`. `operator-sql.ts` of `@lolraft/app` has their rules.
+import type { DeclaredApp } from '@lolraft/app';
+import {
+  ROW_COUNT_DIFFERS,
+  type RunningQuery,
+  SQL_COMMAND,
+  type SqlCount,
+  type SqlRows,
+  type SqlWrite,
+} from '@lolraft/app/internal';
+import { AppError } from '@lolraft/raft-core';
+import type { Database, SqlValue } from '../database.js';
+import type { WorkerRead } from './app-database.js';
+import type { Connection } from './binding.js';
+import { asAppError, refused } from './errors.js';
+import { digestedRows } from './row-digest.js';
+import { declarationOf } from './schema.js';
+import { checkStatement } from './statement-rules.js';
+import { splitStatements, tokenize, unquote } from './tokens.js';
+import { bind, toRow } from './values.js';
+
+/** @limit Bytes of the rows that one `raftctl app sql` reads. Each value counts as 8 more. */
+const MAX_RESULT_BYTES = 2 * 1024 * 1024;
+const CELL_BYTES = 8;
+
+const operatorApps = new WeakMap<DeclaredApp, DeclaredApp>();
+
+/** See `DatabaseDeclaration.operatorApp`. */
+export function operatorApp(app: DeclaredApp): DeclaredApp {
+  const known = operatorApps.get(app);
+  if (known !== undefined) return known;
+  const state = Object.assign(() => app.state(), { database: { ...declarationOf(app), wrap: undefined } });
+  const made = { ...app, state, commands: { [SQL_COMMAND]: write } };
+  operatorApps.set(app, made);
+  return made;
+}
+
+function write(database: Database, { sql, rows: expected }: SqlWrite): SqlCount {
+  refuseOwnTables(sql);
+  const count = { rows: 0, direct: 0 };
+  for (const statement of splitStatements(sql)) {
+    const before = digestedRows();
+    const { changes } = database.prepare(statement).run();
+    count.direct += changes;
+    // A virtual table has no digest.
+    count.rows += Math.max(changes, digestedRows() - before);
+  }
+  if (count.rows === expected) return count;
+  const message = `the SQL would change ${count.rows} rows now, not ${String(expected)}, so nothing was changed`;
+  throw new AppError(ROW_COUNT_DIFFERS, message, { data: count });
+}
+
+/** `checkStatement` finds the usual spellings. SQLite also takes a string for a name in many other places. */
+function refuseOwnTables(sql: string): void {
+  const own = tokenize(sql).find((token) => /^_lol_\w*$/.test(unquote(token)));
+  if (own !== undefined) throw refused(own.text, 'it belongs to lol');
+}
+
+/** Runs one SELECT with `read`. `connection` only compiles it. @throws {RaftError} */
+export async function select(
+  connection: Connection,
+  read: WorkerRead,
+  text: string,
+  now: number,
+  query: RunningQuery,
+): Promise<SqlRows> {
+  refuseOwnTables(text);
+  if (splitStatements(text).length !== 1) throw refused('this text', 'a read takes one statement');
+  const { kind, sql, parameters } = checkStatement(text);
+  if (kind === 'schema') throw refused('a change of the schema', 'deploy a migration');
+  if (kind === 'write') throw refused('a write', 'pass --write');
+  const columns = columnsOf(connection, sql);
+  let bytes = 0;
+  const shape = (row: SqlValue[]): unknown => {
+    for (const value of row) bytes += CELL_BYTES + lengthOf(value);
+    if (bytes <= MAX_RESULT_BYTES) return toRow(row, undefined);
+    query.abort(refused('a result above 2 MiB', 'add a LIMIT, or query a file of "raftctl app export"'));
+    return undefined;
+  };
+  return { columns, rows: (await read(sql, bind(parameters, []), now, query, undefined, shape)) as unknown[][] };
+}
+
+function columnsOf(connection: Connection, sql: string): string[] {
+  try {
+    return connection
+      .prepare(sql)
+      .columns()
+      .map(({ name }) => name);
+  } catch (error) {
+    throw asAppError(error) ?? error;
+  }
+}
+
+function lengthOf(value: SqlValue): number {
+  return typeof value === 'string' || value instanceof Uint8Array ? value.length : 0;
+}

@@ -1,0 +1,72 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect } from 'chai';
+import { defineApp, start } from '../../src/index.js';
+import { failure, testNodes } from '../support/cluster.js';
+
+/** Like Valibot, it quotes the value that it refuses. */
+const password = {
+  '~standard': {
+    version: 1,
+    vendor: 'test',
+    validate: (value: unknown) =>
+      String(value).length < 12
+        ? { issues: [{ message: `${String(value)} is short`, path: ['password'] }] }
+        : { value },
+  },
+} as const;
+
+const commands = {
+  signUp: (state: { users: number }, _password: unknown) => ++state.users,
+  note: (_state: object, _text: string) => undefined,
+};
+const definition = { name: 'users', state: () => ({ users: 0 }), input: { signUp: password }, commands };
+
+function contentsOf(folder: string): string {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .flatMap((each) => (each.isFile() ? readFileSync(path.join(each.parentPath, each.name), 'latin1') : []))
+    .join();
+}
+
+describe('a private input', () => {
+  const nodes = testNodes();
+
+  it('is in no file, entry or span, whether its command succeeds or is refused', async () => {
+    const spans: unknown[] = [];
+    const tracer = {
+      current: () => ({ traceparent: `00-${'1'.repeat(32)}-${'2'.repeat(16)}-01` }),
+      span: (info: object, run: (end: (error?: Error) => void) => void) =>
+        run((error) => void spans.push(info, error?.message)),
+    };
+    const first = defineApp({ ...definition, replicate: 'changes', privateInputs: ['signUp'], tracer });
+    // A later build is often a spread of the former.
+    const app = defineApp({ ...first, commands });
+    nodes.members = { n1: 'ws://127.0.0.1:0' };
+    const node = nodes.adopt(await start({ ...nodes.options('n1'), app }));
+    const hashes = () => new Set(contentsOf(nodes.path('n1')).match(/"call":-?\d+/g));
+    await node.commands.note('public text');
+    expect(await node.commands.signUp('secret-accepted')).to.equal(1);
+    for (const _ of [1, 2]) expect(await node.commands.signUp('secret-keyed', { idempotencyKey: 'a' })).to.equal(2);
+    expect(await failure(node.commands.signUp('secret-other', { idempotencyKey: 'a' }))).to.include({
+      appCode: 'IDEMPOTENCY_KEY_REUSED',
+    });
+    const known = hashes().size;
+    await node.commands.signUp('secret-keyed', { idempotencyKey: 'b' });
+    expect(hashes().size, 'equal inputs have different hashes').to.equal(known + 1);
+    expect((await failure(node.commands.signUp('secret'))).message).to.include('secret is short');
+    expect(await failure(node.commands.signUp('secret', { idempotencyKey: 'c' }))).to.deep.include({
+      appCode: 'INVALID_INPUT',
+      data: { issues: [{ path: ['password'], message: 'invalid' }] },
+    });
+    expect(contentsOf(nodes.path('n1')))
+      .to.include('public text')
+      .and.not.include('secret');
+    expect(JSON.stringify(spans)).to.include('signUp').and.not.include('secret');
+  });
+
+  it('needs a log of changes, and the name of a command', () => {
+    expect(() => defineApp({ ...definition, privateInputs: ['signUp'] })).to.throw("needs replicate: 'changes'");
+    // @ts-expect-error: The app has no such command.
+    expect(() => defineApp({ ...definition, replicate: 'changes', privateInputs: ['signup'] })).to.throw('a list of');
+  });
+});
