@@ -85,7 +85,7 @@ describe('raftctl app sql', function () {
       ['SELECT 1; DELETE FROM users', 'one statement'],
       ['DROP TABLE users', 'migration'],
       ['SELECT nothing_ FROM users', 'no such column'],
-      ["SELECT * FROM users, '_lol_meta'", 'belongs to lol'],
+      ["SELECT * FROM users, '_lol_state'", 'belongs to lol'],
     ] as const)
       expect(await read(sql), sql)
         .to.include({ code: 1 })
@@ -121,7 +121,7 @@ describe('raftctl app sql', function () {
     for (const [sql, reason] of [
       ["UPDATE users SET email = 'same'", 'UNIQUE'],
       ['ALTER TABLE users ADD age', 'add a migration'],
-      ["UPDATE OR IGNORE '_lol_meta' SET value = 1", 'belongs to lol'],
+      ["UPDATE OR IGNORE '_lol_state' SET rowid = rowid", 'belongs to lol'],
       ['PRAGMA foreign_keys = OFF', 'SQL_REFUSED'],
       ['COMMIT', 'SQL_REFUSED'],
     ] as const)

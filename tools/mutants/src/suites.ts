@@ -82,6 +82,11 @@ const CORE: readonly Stage[] = [
   { project: 'tools/integration', only: /^memory\b/ },
 ];
 const LOCKS: Stage = { project: 'tools/node-sim', only: /^locks\b/ };
+const OPERATOR_SQL: Stage = {
+  project: 'tools/integration',
+  only: /^raftctl-sql\b/,
+  sources: /\/(operator-sql|host\/replica)/,
+};
 const OPERATING_CHANGES: Stage = {
   project: 'tools/integration',
   only: /^operating-changes\b/,
@@ -143,6 +148,8 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-grpc': GRPC,
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
+    OPERATOR_SQL,
+    { project: 'packages/lolraft', only: /^declared\/private-inputs\b/, sources: /\/working-state/ },
     { project: 'packages/sharding', only: /^declared\/group\b/, sources: /\/shard-replica/ },
     {
       project: 'packages/app',
@@ -166,6 +173,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^declared\/deploy\b/ },
   ],
   'packages/app-sqlite': [
+    OPERATOR_SQL,
     { project: 'packages/app-sqlite', only: /^dump\b/, sources: /\/store\/(dump|folder)\./ },
     { project: 'packages/app-sqlite', only: /^(changes|named-migrations)\.test/ },
     { project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ },

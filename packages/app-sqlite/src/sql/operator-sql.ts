@@ -77,7 +77,7 @@ export async function select(
     query.abort(refused('a result above 2 MiB', 'add a LIMIT, or query a file of "raftctl app export"'));
     return undefined;
   };
-  return { columns, rows: (await read(sql, bind(parameters, []), now, query, undefined, shape)) as unknown[][] };
+  return { columns, rows: (await read(sql, bind(parameters, []), now, query, undefined, shape)) as SqlValue[][] };
 }
 
 function columnsOf(connection: Connection, sql: string): string[] {

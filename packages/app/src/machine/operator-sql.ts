@@ -31,7 +31,7 @@ export interface SqlCount {
 
 export interface SqlRows {
   readonly columns: readonly string[];
-  readonly rows: readonly (readonly unknown[])[];
+  readonly rows: readonly (readonly (null | number | bigint | string | Uint8Array)[])[];
 }
 
 /** @throws {AppError} `SQL_REFUSED` unless this node runs an operator's SQL. */

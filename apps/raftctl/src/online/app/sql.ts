@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { ROW_COUNT_DIFFERS, type SqlCount } from '@lolraft/app/internal';
-import { commandProcess, decodeText, EXIT, printableJson, table } from '@lolraft/cli';
+import { ROW_COUNT_DIFFERS, type SqlCount, type SqlRows } from '@lolraft/app/internal';
+import { commandProcess, decodeText, EXIT, table } from '@lolraft/cli';
 import { withFileError } from '@lolraft/cli/backup';
 import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import type { Call } from '../../command.js';
@@ -39,9 +39,9 @@ async function read(app: RemoteApp, call: Call, text: string): Promise<number> {
   return EXIT.ok;
 }
 
-function cellOf(value: unknown): string {
+function cellOf(value: SqlRows['rows'][number][number]): string {
   if (value instanceof Uint8Array) return `(${value.length} bytes)`;
-  const text = value === null ? 'NULL' : typeof value === 'object' ? printableJson(value) : String(value as string);
+  const text = value === null ? 'NULL' : String(value);
   return text.length > MAX_CELL ? `${text.slice(0, MAX_CELL)}... (${text.length} characters)` : text;
 }
 

@@ -7,6 +7,7 @@ const BASE = 'rule 28';
 const FITS = 'rule 29';
 const LIMITS = 'rule 31';
 const NEWER = 'rule 30';
+const SQL = 'the rules of operator-sql.ts';
 const UNAPPLIED = 'rule 23';
 
 /** Faults of apps that replicate changes. */
@@ -23,6 +24,10 @@ export const CHANGES: readonly Mutant[] = [
     'unappliedIndex = undefined',
   ),
   app('last-new-node-hands-over-early', NEWER, 'changes/deploy', 'voters.length > 0 &&', 'voters.length < 0 &&'),
+  app('sql-needs-only-the-role-write', SQL, 'host/replica', "? 'admin' : 'write'", "? 'write' : 'write'"),
+  app('sql-is-always-allowed', SQL, 'machine/operator-sql', 'if (!isAllowed)', 'if (isAllowed && !isAllowed)'),
+  sqlite('sql-commits-any-count', SQL, 'sql/operator-sql', 'count.rows === expected', 'expected !== undefined'),
+  app('private-input-is-logged', 'private inputs', 'changes/working-state', '{ inputLength: 0 }', '{ kept: input }'),
   app('stale-changes-are-applied', BASE, 'changes/change-log', ' || changes.base !== meta.base', ''),
   app(
     'queries-see-the-working-state',
