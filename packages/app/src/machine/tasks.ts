@@ -4,7 +4,9 @@ import { encode } from '../state/codec.js';
 import { hashEncoded, hashText } from '../state/digest.js';
 import { heapBytesOfText } from '../state/heap-bytes.js';
 import { compareStrings, encodeKey } from '../state/keys.js';
+import { KeySizes } from './key-sizes.js';
 import { hashOfResult, ResultIndex, type StoredResult } from './stored-results.js';
+import { MAX_TASK_BYTES, taskBytes } from './task-bytes.js';
 import { byDueDate, type TaskPosition } from './task-order.js';
 import type { Trace } from '../tracing.js';
 
@@ -164,6 +166,8 @@ export class Tasks {
   readonly results: ResultIndex;
   /** By shard key. */
   readonly newerKeys = new Map<string, NewerKey>();
+  /** On shards: the bytes of the tasks of each shard key. */
+  readonly bytesByKey = new KeySizes(MAX_TASK_BYTES);
   /** Grows with each change on this node. */
   changes = 0;
   /** Depends only on the current tasks, not on their history. */
@@ -211,6 +215,7 @@ export class Tasks {
     this.byId.set(encodedId, task);
     this.heapBytes += heapBytesOfRecord(task);
     if (!this.#isCopy) this.digest = (this.digest + hashOf(task)) | 0;
+    if (isTask(task) && task.key !== '') this.bytesByKey.add(task.key, taskBytes(task));
     if (isTask(task)) this.setQueued(task, isQueued);
     else if (task.kind === 'newer') this.newerKeys.set(task.key, task);
     else if (task.kind === 'result') this.results.add(task);
@@ -275,6 +280,7 @@ export class Tasks {
     this.byId.delete(encodedId);
     this.heapBytes -= heapBytesOfRecord(task);
     if (!this.#isCopy) this.digest = (this.digest - hashOf(task)) | 0;
+    if (isTask(task) && task.key !== '') this.bytesByKey.add(task.key, -taskBytes(task));
     if (isTask(task)) this.setQueued(task, false);
     else if (task.kind === 'newer') this.newerKeys.delete(task.key);
     else if (task.kind === 'result') this.results.delete(task);

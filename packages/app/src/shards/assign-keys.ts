@@ -9,7 +9,8 @@ import { Runner } from '../machine/runner.js';
 import { isTask, type Task } from '../machine/tasks.js';
 import { decode } from '../state/codec.js';
 import { decodeKey } from '../state/keys.js';
-import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytesOf, taskBytes } from './pieces.js';
+import { MAX_TASK_BYTES, taskBytes } from '../machine/task-bytes.js';
+import { MAX_ROW_BYTES, rowBytesOf } from './pieces.js';
 import { entriesOf, shardKeyOf, shardKeysIn, tasksOf } from './shard-keys.js';
 import { otherFields, tooManyRows, tooManyTasks } from './shard-runner.js';
 

@@ -14,24 +14,18 @@ import { entriesOf, type ShardKeyRange, shardKeysIn } from './shard-keys.js';
  * value as the codec has encoded it. Pieces are stored in the log.
  *
  * A piece has whole shard keys, and must fit in an entry of 2 MiB. A move asks for 256 KiB, and one more key may come
- * on top, with the three limits below and those of idempotency keys.
+ * on top, with the limits below and those of tasks and idempotency keys.
  */
 
 /** @limit Bytes of all rows of one shard key. More get `KEY_TOO_LARGE`. Replays enforce it, so it cannot change. */
 export const MAX_ROW_BYTES = 1024 * 1024;
 /**
- * @limit Bytes of all timers, effects and failures of one shard key, without error messages: about 1,000 small ones.
- * More get `KEY_TOO_LARGE`. Replays enforce it, so it cannot change.
- */
-export const MAX_TASK_BYTES = 256 * 1024;
-/**
  * The maximum size of one shard key's error messages. Writes cannot be rejected for them, so a piece truncates them.
  */
 const MAX_ERROR_BYTES = 128 * 1024;
 
-/** Upper bounds for the size of a head, excluding its strings. */
+/** An upper bound for the size of a row's head, excluding its strings. */
 const ROW_HEAD_BYTES = 16;
-const TASK_HEAD_BYTES = 176;
 /** A key counts as at least this many bytes. Each key takes time, and a piece is written and read in one step. */
 const MIN_KEY_BYTES = 128;
 /** JSON takes at most this many bytes for a character. */
@@ -69,18 +63,6 @@ export function rowBytes(key: string, text: string): number {
 export function rowBytesOf({ tables }: StoredState, key: string): number {
   let bytes = 0;
   for (const tree of tables.values()) for (const [row, { text }] of entriesOf(tree, key)) bytes += rowBytes(row, text);
-  return bytes;
-}
-
-/** Cached, because each command that adds a task sums the task sizes of its key. Tasks are immutable. */
-const taskSizes = new WeakMap<object, number>();
-
-/** An upper bound for the size of a task in a piece, without its error message. */
-export function taskBytes(task: Pick<Task, 'id' | 'key' | 'name' | 'input' | 'orderingKey'>): number {
-  const { id, key, name, input, orderingKey } = task;
-  const texts = orderingKey === undefined ? [id, key, name] : [id, key, name, { orderingKey }];
-  const bytes = taskSizes.get(task) ?? TASK_HEAD_BYTES + jsonBytes(texts) + Buffer.byteLength(input);
-  taskSizes.set(task, bytes);
   return bytes;
 }
 

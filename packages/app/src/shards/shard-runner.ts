@@ -6,6 +6,7 @@ import { bugError, invalidValue } from '../errors.js';
 import type { CommandScope } from '../machine/context.js';
 import { Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
+import { MAX_TASK_BYTES, taskBytes } from '../machine/task-bytes.js';
 import { TaskDraft } from '../machine/task-draft.js';
 import type { Task } from '../machine/tasks.js';
 import { migrate } from '../calls/migrate.js';
@@ -16,7 +17,7 @@ import { newRowTree, type RowTree } from '../state/tree.js';
 import { cloneState, type StoredState, storeState } from '../state/stored-state.js';
 import type { Transaction } from '../state/transaction.js';
 import { unpackKey } from './newer-keys.js';
-import { MAX_ROW_BYTES, MAX_TASK_BYTES, rowBytes, rowBytesOf, taskBytes } from './pieces.js';
+import { MAX_ROW_BYTES, rowBytes, rowBytesOf } from './pieces.js';
 import { entriesOf, shardKeyOf, shardKeysIn, tasksOf } from './shard-keys.js';
 
 /** The size of a shard key is cached if it is at least this large. Smaller keys are quick to measure. */
