@@ -78,7 +78,7 @@ export { checkShardable, hasEffects, refuseLead } from './shards/shard-runner.js
 export type { Positioned } from './client/own-writes.js';
 export { WatchStreams } from './client/watch-streams.js';
 export { watchService } from './live/watch-service.js';
-export { memoryProblem } from './machine/memory.js';
+export { type LimitStatus, limitStatuses } from './machine/limit-usage.js';
 export { type AppReport, combineReports, combineStatus, decodeFailure, type EncodedFailure } from './status.js';
 export { inspectService } from './inspect/inspect-service.js';
 export { type RestorePlan, versionPlan } from './inspect/restore-plan.js';

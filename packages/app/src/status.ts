@@ -38,12 +38,14 @@ export interface TaskCount extends Pick<Failure, 'kind' | 'name'> {
   readonly lag: number;
 }
 
-/** In bytes of the heap. */
-export interface MemoryUse {
-  /** An estimate for rows, fields, tasks and idempotency keys. */
+/** The limits that an app reaches by growing, apart from its memory. */
+export type LimitName = 'idempotency' | 'fields' | 'field' | 'shardKeyRows' | 'shardKeyTasks' | 'shardKeyIdempotency';
+
+/** How many bytes of a limit are used. */
+export interface Usage {
   readonly used: number;
   readonly limit: number;
-  /** Whether commands that grow the state are refused. A log of calls refuses none. */
+  /** Whether commands that add more are refused. A log of calls refuses none for lack of memory. */
   readonly isFull: boolean;
 }
 
@@ -61,8 +63,10 @@ export interface AppReport extends AppStatus {
   readonly members: Readonly<Record<string, number>>;
   /** Bytes of the results of idempotency keys, in the group that has the most. Older builds do not report it. */
   readonly idempotencyBytes?: number;
-  /** Older builds do not report it. */
-  readonly memory?: MemoryUse;
+  /** An estimate of the heap for rows, fields, tasks and idempotency keys. Older builds do not report it. */
+  readonly memory?: Usage;
+  /** Each for the group that uses the most of it. Older builds do not report them. */
+  readonly limits?: Readonly<Partial<Record<LimitName, Usage>>>;
   /** Set unless this node's clock agrees with a majority. */
   readonly clockProblem?: string;
   /** Why this node's code cannot serve a state that has a log of changes. */
@@ -111,6 +115,10 @@ export function combineStatus(a: AppStatus, b: AppStatus): AppStatus {
 export function combineReports(reports: readonly AppReport[]): AppReport {
   const clockProblem = reports.find((report) => report.clockProblem !== undefined)?.clockProblem;
   const uses = reports.flatMap(({ memory }) => memory ?? []);
+  // The fullest comes last, and so replaces the others of its name.
+  const limits = reports
+    .flatMap((report) => Object.entries(report.limits ?? {}))
+    .sort(([, a], [, b]) => a.used / a.limit - b.used / b.limit);
   return {
     ...(reports as readonly AppStatus[]).reduce(combineStatus),
     tasks: sumTaskCounts(reports.flatMap(({ tasks }) => tasks)),
@@ -118,6 +126,7 @@ export function combineReports(reports: readonly AppReport[]): AppReport {
     members: Object.fromEntries(reports.flatMap(({ members }) => Object.entries(members))),
     // The groups of a host share its heap.
     ...(uses.length > 0 && { memory: uses.reduce((sum, { used }) => ({ ...sum, used: sum.used + used })) }),
+    ...(limits.length > 0 && { limits: Object.fromEntries(limits) }),
     ...(clockProblem !== undefined && { clockProblem }),
   };
 }

@@ -29,12 +29,13 @@ import { inspectService } from '../inspect/inspect-service.js';
 import { LiveQueries, type RunQuery } from '../live/live-queries.js';
 import { watchService } from '../live/watch-service.js';
 import type { Engine, EngineOptions } from '../machine/engine.js';
+import { limitsOf } from '../machine/limit-usage.js';
 import { memoryLimitOf, memoryUsedBy } from '../machine/memory.js';
 import { DERIVED_IDS_SINCE, hasChanges, isMessage, isSqlRequest } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner, type RunnerDeps } from '../machine/runner.js';
 import { keyOrderOf } from '../state/stored-state.js';
-import { type AppReport, sumTaskCounts } from '../status.js';
+import { type AppReport, sumTaskCounts, type Usage } from '../status.js';
 import { CommandReporter } from './command-reporter.js';
 import { expireKeys } from './expire-keys.js';
 import { runLead } from './lead.js';
@@ -63,6 +64,8 @@ export interface ReplicaOptions extends EngineOptions {
   readonly checkWatch?: ((request: Uint8Array) => void) | undefined;
   /** On shards: whether this group serves a key. */
   readonly serves?: ((key: string) => boolean) | undefined;
+  /** On shards: the rows of the largest shard key. */
+  readonly shardKeyRows?: (() => Usage) | undefined;
   /** On shards: what the groups of this host know of the other hosts. */
   readonly samples?: Map<string, Sample> | undefined;
 }
@@ -147,12 +150,15 @@ export class Replica {
   /** As far as this node has applied its log. */
   report(): AppReport {
     const { descriptions, problem, ahead } = this.entries.members;
+    const date = this.#clock.date() - ahead;
+    const { idempotency } = this.machine.latest.app;
     return {
       ...this.requests.status(),
-      tasks: sumTaskCounts(countByList(this.machine.tasks, this.#clock.date() - ahead)),
+      tasks: sumTaskCounts(countByList(this.machine.tasks, date)),
       idempotencyBytes: this.machine.tasks.results.bytes,
       // A node warns only of its own heap, because the hosts of shards hold different data.
       memory: { used: memoryUsedBy(this.machine), limit: memoryLimitOf(this.#heapBytes), isFull: false },
+      limits: limitsOf(this.machine, { date, idempotency, shardKeyRows: this.#options.shardKeyRows?.() }),
       members: Object.fromEntries([...descriptions].map(([id, { version }]) => [id, version])),
       ...(problem !== undefined && { clockProblem: problem }),
       ...this.mode.report?.(),

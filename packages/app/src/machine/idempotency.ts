@@ -8,16 +8,14 @@ import { jsonCopyOf } from '../state/json-copy.js';
 import type { CommandInfo } from './context.js';
 import { keyTime } from './key-clock.js';
 import type { Idempotency } from './messages.js';
-import { MAX_STORED_ERROR, type StoredResult } from './stored-results.js';
+import { MAX_BYTES_OF_SHARD_KEY, MAX_STORED_ERROR, type StoredResult } from './stored-results.js';
 import type { Contents } from './snapshot.js';
 
 const DEFAULT_TTL = 3_600_000;
-const DEFAULT_MAX_BYTES = 64 * 1024 * 1024;
+export const DEFAULT_MAX_BYTES = 64 * 1024 * 1024;
 
 /** @limit Bytes of the result of a command with an idempotency key. A larger one fails the command. */
 const MAX_RESULT_BYTES = 64 * 1024;
-/** @limit Bytes of the idempotency keys of one shard key: about 1,800 small results. More get `TOO_MANY_KEYS`. */
-const MAX_BYTES_OF_SHARD_KEY = 256 * 1024;
 /** A command deletes this many expired results, and more only to free space for its own. */
 const EXPIRED_PER_COMMAND = 64;
 

@@ -1,6 +1,6 @@
 // How much of the heap the state of an app takes, and may take.
 import { sizeText } from '@lolraft/raft-core/internal';
-import type { MemoryUse } from '../status.js';
+import type { Usage } from '../status.js';
 import type { Contents } from './snapshot.js';
 
 /** The error code of a command that would grow a state beyond its limit. */
@@ -10,8 +10,8 @@ export const MEMORY_FULL = 'MEMORY_FULL';
 const PROCESS_BYTES = 48 * 1024 * 1024;
 /** A migration holds the old rows, the new rows and their text for the log. The fourth part is for garbage. */
 const COPIES = 4;
-/** The part of the limit from which a node warns. */
-const WARNING_FRACTION = 0.8;
+/** The part of a limit from which a node warns. */
+export const WARNING_FRACTION = 0.8;
 /** A character of a field may take two bytes, and a string is also kept decoded. */
 const FIELD_BYTES = 4;
 
@@ -32,7 +32,7 @@ export function memoryUsedBy({ state, tasks }: Contents): number {
 }
 
 /** It has no exact use, because a node logs each new text of a problem. */
-export function memoryProblem({ used, limit, isFull }: MemoryUse): string | undefined {
+export function memoryProblem({ used, limit, isFull }: Usage): string | undefined {
   if (used < WARNING_FRACTION * limit) return undefined;
   if (isFull) return memoryText('has reached', limit, 'commands that grow it are refused');
   if (used < limit) return memoryText('is near', limit, 'it cannot grow much further');
@@ -43,6 +43,6 @@ export function memoryText(relation: string, limit: number, consequence: string)
   return (
     `the app's state ${relation} its memory limit of ${sizeText(limit)}, so ${consequence}: ` +
     'delete rows or tasks, or start all nodes with a larger --max-old-space-size, up to three quarters of the ' +
-    'memory of their container or machine'
+    'memory of their container or machine, or move the state to SQLite (docs/reference/growth.md)'
   );
 }

@@ -78,7 +78,11 @@ export class ShardReplica {
   constructor(declared: DeclaredApp, options: ShardReplicaOptions) {
     const { log, guard, held } = options;
     this.#options = options;
-    this.replica = new Replica(declared, { ...options, newRunner: (deps) => new ShardRunner(log, guard, deps) });
+    this.replica = new Replica(declared, {
+      ...options,
+      newRunner: (deps) => new ShardRunner(log, guard, deps),
+      shardKeyRows: () => this.#runner.largestKey(this.#machine.state),
+    });
     const { runner } = this.replica.machine;
     invariant(runner instanceof ShardRunner, 'a shard has another runner');
     this.#runner = runner;

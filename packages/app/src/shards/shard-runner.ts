@@ -4,6 +4,8 @@ import type { DeclaredApp } from '../declaration.js';
 import { type Version, versionOf } from '../define-app.js';
 import { bugError, invalidValue } from '../errors.js';
 import type { CommandScope } from '../machine/context.js';
+import { KeySizes } from '../machine/key-sizes.js';
+import { sizeUsage } from '../machine/limit-usage.js';
 import { Runner } from '../machine/runner.js';
 import type { Contents } from '../machine/snapshot.js';
 import { MAX_TASK_BYTES, taskBytes } from '../machine/task-bytes.js';
@@ -16,6 +18,7 @@ import { decodeKey } from '../state/keys.js';
 import { newRowTree, type RowTree } from '../state/tree.js';
 import { cloneState, type StoredState, storeState } from '../state/stored-state.js';
 import type { Transaction } from '../state/transaction.js';
+import type { Usage } from '../status.js';
 import { unpackKey } from './newer-keys.js';
 import { MAX_ROW_BYTES, rowBytes, rowBytesOf } from './pieces.js';
 import { entriesOf, shardKeyOf, shardKeysIn, tasksOf } from './shard-keys.js';
@@ -77,8 +80,13 @@ export function otherFields({ fields, tables }: StoredState): string[] {
 /** Runs the functions of an app on a shard. It keeps the data of each shard key apart, and small enough to move. */
 export class ShardRunner extends Runner {
   /** The bytes of the rows of large shard keys, as of `#sizesOf`. */
-  readonly #sizes = new Map<string, number>();
+  readonly #sizes = new KeySizes(MAX_ROW_BYTES);
   #sizesOf: StoredState | undefined;
+
+  /** Of the keys that commands have tried to grow since the state was last replaced, as by a start or a move. */
+  largestKey(state: StoredState): Usage {
+    return sizeUsage(this.#sizesOf === state ? this.#sizes.largest : 0, MAX_ROW_BYTES);
+  }
 
   /** Undoes the commit if its result breaks a rule. */
   protected override commit(transaction: Transaction, contents: Contents, scope: CommandScope, key = ''): StoredState {
@@ -106,11 +114,11 @@ export class ShardRunner extends Runner {
     const known = this.#sizes.get(key);
     // Only a key that grows can break the limit, so no other is measured.
     const size = known === undefined ? (growth > 0 ? rowBytesOf(after, key) : 0) : known + growth;
-    if (size > MAX_ROW_BYTES && growth > 0) return tooManyRows(key, size);
-    if (size >= MIN_CACHED_BYTES) this.#sizes.set(key, size);
-    else this.#sizes.delete(key);
-    this.#sizesOf = after;
-    return undefined;
+    const isRefused = size > MAX_ROW_BYTES && growth > 0;
+    const stored = isRefused ? size - growth : size;
+    this.#sizes.set(key, stored >= MIN_CACHED_BYTES ? stored : 0);
+    this.#sizesOf = isRefused ? before : after;
+    return isRefused ? tooManyRows(key, size) : undefined;
   }
 
   /** See `CallRunner.migrate`. It also unpacks the newer keys up to the version of `target`. */

@@ -13,7 +13,7 @@ export type EncodedFields = string | { readonly names: readonly string[]; readon
  * @limit Characters of all fields outside of tables, which a snapshot writes in one step. Below cluster version 7, they
  * count as one value.
  */
-const MAX_LENGTH = 4 * MAX_VALUE_LENGTH;
+export const MAX_FIELDS_LENGTH = 4 * MAX_VALUE_LENGTH;
 
 const stateName = (): string => 'state';
 const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
@@ -132,7 +132,7 @@ export class Fields {
       parts.push(same?.text === text ? same : new Part(text, group));
     }
     const fields = new Fields(names, parts, this.isSplit);
-    if (fields.length > MAX_LENGTH)
+    if (fields.length > MAX_FIELDS_LENGTH)
       throw invalidValue(`state takes ${fields.length} bytes, and the limit is 16 MiB: split it into rows of a Table`);
     return fields;
   }

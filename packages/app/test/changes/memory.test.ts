@@ -133,6 +133,7 @@ describe('the memory of an app', () => {
     const memory = combineReports([log.replica.report(), log.replica.report()]).memory!;
     expect(memoryProblem({ ...memory, limit: 300_000 })).to.equal(undefined);
     expect(memoryProblem({ ...memory, limit: 240_000 })).to.include('is near its memory limit');
+    expect(memoryProblem({ ...memory, isFull: true, limit: 1 })).to.include('to SQLite (docs/reference/growth.md)');
     expect(memoryProblem({ ...memory, limit: 200_000 })).to.include('may crash the node');
   });
 

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import type { LocalReport } from '@lolraft/app/internal';
+import { limitStatuses, type LocalReport } from '@lolraft/app/internal';
 import type { MetricSource, ValueDescription, ValueSeries } from '@lolraft/raft-metrics';
 import type { LocalApp } from './local-app.js';
 
@@ -102,6 +102,13 @@ const METRICS: readonly AppMetric[] = [
     help: "What they can safely take. From there on, an app with replicate: 'changes' refuses to grow.",
     unit: 'bytes',
     read: ({ report }) => report.memory?.limit ?? [],
+  },
+  {
+    name: 'lol_app_limit_used_ratio',
+    help: 'The used part of each limit that an app reaches by growing. A node warns from 0.8 on.',
+    labels: ['limit'],
+    read: ({ report }) =>
+      limitStatuses(report).map(({ name, used, limit }) => ({ labels: { limit: name }, value: used / limit })),
   },
   {
     name: 'lol_app_clock_wrong',

@@ -1,4 +1,4 @@
-import { type AppReport, memoryProblem } from '@lolraft/app/internal';
+import { type AppReport, type LimitStatus, limitStatuses } from '@lolraft/app/internal';
 import type { Check } from '@lolraft/node';
 import type { LocalApp } from './local-app.js';
 
@@ -14,16 +14,19 @@ export function buildCheck(local: LocalApp): Check {
   };
 }
 
-function memoryCheck(local: LocalApp): Check {
+/** Warns of the limits that the app has nearly reached. It is a note, so even as an error it keeps the node ready. */
+function limitCheck(local: LocalApp, kind: LimitStatus['kind']): Check {
+  const failing = (): LimitStatus[] =>
+    limitStatuses(local.localReport()).filter((limit) => limit.kind === kind && limit.problem !== undefined);
   return {
-    name: 'memory',
-    kind: 'memory',
+    name: kind,
+    kind,
     get severity() {
-      return local.localReport().memory?.isFull === true ? 'error' : 'warning';
+      return failing().some(({ isFull }) => isFull) ? 'error' : 'warning';
     },
     problem: () => {
-      const { memory } = local.localReport();
-      return memory && memoryProblem(memory);
+      const problems = failing().map(({ problem }) => problem);
+      return problems.length === 0 ? undefined : problems.join('; ');
     },
   };
 }
@@ -53,5 +56,5 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
     { name: 'sqlite', problem: () => (new Set(Object.values(statusOf().sqlite ?? {})).size > 1 ? mix : undefined) },
     { name: 'clock', problem: () => local.localReport().clockProblem },
   ].map((check) => ({ ...check, kind: check.name }));
-  return [...warnings, memoryCheck(local)];
+  return [...warnings, limitCheck(local, 'memory'), limitCheck(local, 'limit')];
 }

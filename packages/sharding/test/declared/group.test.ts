@@ -1,5 +1,13 @@
 import { type DeclaredApp, defineApp, Table } from '@lolraft/app';
-import { Caller, decodeResult, Replica, ShardReplica, Workers } from '@lolraft/app/internal';
+import {
+  Caller,
+  combineReports,
+  decodeResult,
+  limitStatuses,
+  Replica,
+  ShardReplica,
+  Workers,
+} from '@lolraft/app/internal';
 import { type AppHost, ClusterVersionError, type RaftApp, unwrapResponse, systemClock } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -394,5 +402,54 @@ describe('the log of calls on shards', () => {
     expect(() => older.append(older.shard.app.prepareEntry!(request))).to.throw('waits for version 2');
     newer.append(newer.shard.app.prepareEntry!(request));
     expect([older, newer].map(({ machine }) => machine.state.tables.get('notes')?.size)).to.deep.equal([0, 1]);
+  });
+});
+
+describe('the limits of a shard key', () => {
+  type Input = { owner: string; id: number; length: number };
+  const app = defineApp({
+    name: 'sizes',
+    state: () => ({ rows: new Table<[string, number], string>() }),
+    commands: {
+      put: ({ rows }, { owner, id, length }: Input) => void rows.set([owner, id], 'x'.repeat(length)),
+      echo: (_, { length }: Input) => 'x'.repeat(length),
+      nothing: (_, _text: string) => undefined,
+      later: (_, { length }: Input, { after }) => after(60_000, 'nothing', 'x'.repeat(length)),
+      cancel: (_, { timer }: { owner: string; timer: string }, { cancel }) => void cancel(timer),
+    },
+  });
+  /** As a host reports them, beside an empty group. */
+  const problems = ({ shard }: Group): string[] =>
+    limitStatuses(combineReports([shard.replica.report(), new Group(app).shard.replica.report()]))
+      .filter(({ problem }) => problem !== undefined)
+      .map(({ name, isFull }) => `${name} ${isFull ? 'full' : 'near'}`);
+
+  for (const [name, command, length, code] of [
+    ['shardKeyRows', 'put', 8_000, 'KEY_TOO_LARGE'],
+    ['shardKeyTasks', 'later', 2_000, 'KEY_TOO_LARGE'],
+    ['shardKeyIdempotency', 'echo', 2_000, 'TOO_MANY_KEYS'],
+  ] as const)
+    it(`warn of ${name} before a command is refused`, () => {
+      const group = new Group(app);
+      const seen = new Set<string>();
+      const fill = (): void => {
+        for (let id = 0; id < 1_000; id++) {
+          group.call(command, { owner: 'ann', id, length }, `key ${id}`);
+          seen.add(problems(group).join());
+        }
+      };
+      expect(fill).to.throw().with.property('appCode', code);
+      expect([...seen]).to.deep.equal(['', `${name} near`, `${name} full`]);
+      expect(problems(group)).to.deep.equal([`${name} full`]);
+    });
+
+  it('end their warning when the key shrinks', () => {
+    const group = new Group(app);
+    group.call('put', { owner: 'ann', id: 0, length: 900_000 });
+    const timer = group.call('later', { owner: 'ann', length: 220_000 });
+    expect(problems(group)).to.have.members(['shardKeyRows near', 'shardKeyTasks near']);
+    group.call('put', { owner: 'ann', id: 0, length: 1 });
+    group.call('cancel', { owner: 'ann', timer });
+    expect(problems(group)).to.deep.equal([]);
   });
 });
