@@ -6,6 +6,7 @@ export { hostedApp } from './host/host-app.js';
 export { Workers } from './host/workers.js';
 export { checkRuntime, warnIfUnhandled } from './dropped-promises.js';
 export { type BackupContents, encodeBackup } from './machine/backup.js';
+export { carriedTaskProblems, ofDeclaredApp, readCarriedTasks } from './machine/carried-tasks.js';
 export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-over.js';
 // For lolraft/testing.
 export { decodeChanges } from './changes/entry.js';
@@ -46,6 +47,7 @@ export { decodeKey } from './state/keys.js';
 // For @lolraft/app-sqlite.
 export type {
   CopyOptions,
+  ImportOptions,
   DatabaseDeclaration,
   DatabaseEvaluation,
   DatabaseLoader,

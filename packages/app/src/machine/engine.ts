@@ -189,7 +189,7 @@ export interface DatabaseDeclaration extends DatabaseSchema {
   /** An app with the database of `app`, whose only command is `SQL_COMMAND`. */
   operatorApp(app: DeclaredApp): DeclaredApp;
   /** Converts a plain SQLite file into a backup, and returns its path. @throws {RaftError} that names all problems. */
-  importFile(app: DeclaredApp, options: CopyOptions): Promise<string>;
+  importFile(app: DeclaredApp, options: ImportOptions): Promise<string>;
   /** For the development mode: copies the closed database of a node. @throws {CorruptionError} */
   openCopy(options: CopyOptions): StoredCopy;
   /** For tests: runs migrations that have passed their trial on a temporary copy. @throws {AppError} */
@@ -207,6 +207,11 @@ export interface CopyOptions extends Pick<EngineOptions, 'sqlite'> {
   readonly file: string;
   /** For temporary files. The caller deletes it. */
   readonly folder: string;
+}
+
+export interface ImportOptions extends CopyOptions {
+  /** Set if `file` holds a database, and a backup whose timers, effects and idempotency keys it gets. */
+  readonly parts?: Readonly<Record<'database' | 'tasks', () => AsyncIterable<Uint8Array>>> | undefined;
 }
 
 /** The state that other code has stored. */

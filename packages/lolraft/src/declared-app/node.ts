@@ -121,12 +121,13 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     appName: options.app.name,
     restorePlan: () => plan,
     replicatesChanges: () => app.replicatesChanges(),
-    importFile: async (file) => {
+    importFile: async (file, parts) => {
       if (!hasDatabase(options.app)) return undefined;
       importFolder = folders.scratch('import');
       await removeImport();
       return (options.app.state.database as DatabaseDeclaration).importFile(options.app, {
         file,
+        parts,
         folder: importFolder,
         sqlite: options.sqlite,
       });

@@ -32,7 +32,7 @@ export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'rest
   /** Throws if the app must not start from this backup. */
   readonly checkBackup: (snapshot: StoredSnapshot) => MaybePromise<unknown>;
   /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
-  readonly importFile?: (file: string) => Promise<string | undefined>;
+  readonly importFile?: Parameters<typeof openBackup>[2];
   /** Whether a graceful shutdown takes a snapshot now. Default: no. */
   wantsSnapshotOnClose?(appliedIndex: number): boolean;
   /** Closes the files of the app, after the node has stopped or has failed to start. */

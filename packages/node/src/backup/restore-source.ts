@@ -15,6 +15,7 @@ import {
 } from '@lolraft/raft-core';
 import { errorMessage, RESTORE_LABEL, scanResource } from '@lolraft/raft-core/internal';
 import { readBackupFile } from './read-backup-file.js';
+import { type ImportParts, importPartsOf } from './with-tasks.js';
 
 /**
  * The gap between the term of a backup and that of the restored cluster. Terms serve as fencing tokens, so no term of
@@ -40,10 +41,11 @@ export async function isSqliteFile(file: string): Promise<boolean> {
 export async function openBackup(
   source: string,
   checkState: StateCheck,
-  importFile?: (file: string) => MaybePromise<string | undefined>,
+  importFile?: (file: string, parts: ImportParts | undefined) => MaybePromise<string | undefined>,
 ): Promise<RestoreSource> {
-  const isPlain = await isSqliteFile(source);
-  const file = isPlain ? await step(`${source} cannot be imported`, () => importFile?.(source)) : source;
+  const parts = await step(`${source} cannot be read`, () => importPartsOf(source));
+  const isPlain = parts !== undefined || (await isSqliteFile(source));
+  const file = isPlain ? await step(`${source} cannot be imported`, () => importFile?.(source, parts)) : source;
   if (file === undefined)
     throw new InvalidArgumentError(
       `${RESTORE_LABEL}${source} is a SQLite database, so the app needs state: sqlite(schema)`,

@@ -1,0 +1,69 @@
+// The timers, effects and idempotency keys of a backup, for a cluster that takes its rows from a plain SQLite file.
+import { InvalidArgumentError, openResource } from '@lolraft/raft-core';
+import type { DeclaredApp } from '../declaration.js';
+import type { BackupContents } from './backup.js';
+import { isMessage } from './messages.js';
+import { type Meta, readSnapshot } from './snapshot.js';
+import { taskError } from './task-draft.js';
+import { isTask, Tasks } from './tasks.js';
+
+/** A backup without its rows and fields. */
+export interface CarriedTasks extends Pick<BackupContents, 'index' | 'term'> {
+  readonly meta: Pick<Meta, 'manifest' | 'now' | 'sequence' | 'keyClock' | 'inputKeys'>;
+  readonly tasks: Tasks;
+}
+
+function unusable(): InvalidArgumentError {
+  return new InvalidArgumentError('it is no backup of a declared app, or the app has shards');
+}
+
+/** The reader would search all of another app's state for the end of a line. */
+export async function* ofDeclaredApp(
+  state: AsyncIterable<Uint8Array>,
+  refusal: () => Error,
+): AsyncGenerator<Uint8Array, void> {
+  let isFirst = true;
+  for await (const piece of state) {
+    if (isFirst && !isMessage(piece)) throw refusal();
+    isFirst = false;
+    yield piece;
+  }
+  if (isFirst) throw refusal();
+}
+
+/** @throws {RaftError} if the backup is damaged, or not of a declared app without shards. */
+export async function readCarriedTasks(backup: AsyncIterable<Uint8Array>): Promise<CarriedTasks> {
+  const { header, state, close } = await openResource(backup);
+  try {
+    const ignore = (): void => undefined;
+    const old = await readSnapshot(ofDeclaredApp(state, unusable), ignore, ignore);
+    const { manifest, now, sequence, keyClock, inputKeys } = old.meta;
+    if (manifest === undefined) throw unusable();
+    const tasks = new Tasks();
+    for (const record of old.tasks.byId.values()) {
+      if (record.key !== '') throw unusable();
+      // `build` counts the migrations of the old code, and the new code has a list of its own.
+      if (isTask(record)) tasks.put({ ...record, build: undefined });
+      else if (record.kind === 'result') tasks.put(record);
+    }
+    // The new log has a time of its own.
+    const meta = { manifest, now, sequence, inputKeys, keyClock: keyClock && { time: keyClock.time } };
+    return { index: header.index, term: header.term, meta, tasks };
+  } finally {
+    await close();
+  }
+}
+
+/** Why `app` cannot take these tasks: at most one text for each kind and name. */
+export function carriedTaskProblems(app: DeclaredApp, { meta, tasks }: CarriedTasks): string[] {
+  const name = meta.manifest?.name;
+  if (name !== app.name) return [`the tasks belong to the app ${name}, and this code is the app ${app.name}`];
+  const problems = new Map<string, string>();
+  for (const task of tasks.values()) {
+    const what = `${task.kind} ${task.name}`;
+    if (task.kind === 'cron' || task.error !== undefined || problems.has(what)) continue;
+    const problem = taskError(app, task, 'drop them in the old cluster, and save another backup');
+    if (problem !== undefined) problems.set(what, problem);
+  }
+  return [...problems.values()];
+}
