@@ -61,6 +61,8 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   diff: ['docs/web-app.md', 1],
   // erasure.system.ts deploys it.
   sql: ['docs/reference/erasure.md', 1],
+  // packages/app-sqlite/test/growth.system.ts runs it.
+  'sql growth': ['docs/reference/growth.md', 1],
   // nginx.system.ts takes it as it is.
   nginx: ['docs/reference/server.md', 1],
 };

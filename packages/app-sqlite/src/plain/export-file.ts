@@ -1,4 +1,4 @@
-import { errorMessage, hasSchema, isMessage, type Meta, readSnapshot } from '@lolraft/app/internal';
+import { errorMessage, hasSchema, type Meta, ofDeclaredApp, readSnapshot } from '@lolraft/app/internal';
 import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
@@ -34,7 +34,9 @@ export async function exportFile(
       if (hasSchema(manifest)) reader = new DumpReader(connection, 'plain');
       else if (toJson === undefined) throw noDatabase();
     };
-    const { state, tasks } = await readSnapshot(ofDeclaredApp(snapshot), check, (items) => reader?.add(items));
+    const { state, tasks } = await readSnapshot(ofDeclaredApp(snapshot, noDatabase), check, (items) =>
+      reader?.add(items),
+    );
     if (reader === undefined) exportState(state, connection, toJson as ToJson);
     else reader.finish();
     await syncFile(file);
@@ -45,15 +47,4 @@ export async function exportFile(
   } finally {
     connection.close();
   }
-}
-
-/** The reader would search all of another app's state for the end of a line. */
-async function* ofDeclaredApp(state: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
-  let isFirst = true;
-  for await (const piece of state) {
-    if (isFirst && !isMessage(piece)) throw noDatabase();
-    isFirst = false;
-    yield piece;
-  }
-  if (isFirst) throw noDatabase();
 }

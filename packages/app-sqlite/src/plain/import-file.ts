@@ -1,9 +1,16 @@
 // Converts a plain SQLite file into a backup. Equal files give equal bytes, so the initial members form one cluster.
 import { constants, existsSync, statSync } from 'node:fs';
-import { chmod, copyFile, mkdir, realpath, rm } from 'node:fs/promises';
+import { chmod, copyFile, mkdir, realpath, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
-import { type CopyOptions, errorMessage, type Meta, versionOf } from '@lolraft/app/internal';
+import {
+  carriedTaskProblems,
+  errorMessage,
+  type ImportOptions,
+  type Meta,
+  readCarriedTasks,
+  versionOf,
+} from '@lolraft/app/internal';
 import { CorruptionError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { writeBackup } from '../backup.js';
 import { Connection } from '../sql/binding.js';
@@ -17,25 +24,29 @@ import { prepareImport } from './prepare-import.js';
 const SUFFIXES = ['', '-wal', '-journal'];
 
 /** See `DatabaseDeclaration.importFile`. */
-export async function importFile(app: DeclaredApp, options: CopyOptions): Promise<string> {
-  const { file, folder } = options;
+export async function importFile(app: DeclaredApp, options: ImportOptions): Promise<string> {
+  const { file, folder, parts } = options;
   const { module } = loadBinding(options.sqlite);
   const [copy, backup] = [path.join(folder, 'copy.db'), path.join(folder, 'backup')];
   let connection: Connection | undefined;
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     ensureTemporaryFolder(module, path.resolve(folder));
-    await copyDatabase(await realpath(file), copy);
+    if (parts === undefined) await copyDatabase(await realpath(file), copy);
+    else await writeFile(copy, parts.database(), { mode: 0o600 });
+    const carried = parts && (await readCarriedTasks(parts.tasks()));
     connection = new Connection(module, copy, 'load');
     const problems = prepareImport(module, connection, declarationOf(app));
+    if (carried !== undefined) problems.push(...carriedTaskProblems(app, carried));
     if (problems.length > 0)
       throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
     connection.exec('BEGIN');
     const { manifest, migrations } = versionOf(app);
+    const inputKeys = carried?.meta.inputKeys ?? 'planned';
     const ofMode: Partial<Meta> =
-      migrations === undefined ? { mayRaise: true, inputKeys: 'planned' } : { inputKeys: 'used', base: '', migrations };
-    const meta = { manifest, now: 0, sequence: 0, ...ofMode };
-    await writeBackup(backup, connection, { index: 1, term: 1, meta });
+      migrations === undefined ? { mayRaise: true, inputKeys } : { inputKeys: 'used', base: '', migrations };
+    const meta = { now: 0, sequence: 0, ...carried?.meta, manifest, ...ofMode };
+    await writeBackup(backup, connection, { index: 1, term: 1, ...carried, meta });
     return backup;
   } catch (cause) {
     if (isDamage(cause)) throw new CorruptionError(`it is damaged (${errorMessage(cause)})`, cause);

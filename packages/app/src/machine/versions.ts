@@ -16,6 +16,7 @@ export function classVersionOf(latest: Version): ClassVersion | undefined {
   return historyOf(latest)[0]?.previous as ClassVersion | undefined;
 }
 
+const MOVE_HINT = 'move it with "raftctl app export" and "raftctl init --tasks-from" (docs/reference/growth.md)';
 const RESET_HINT = 'During development, pass dev: true to start instead';
 
 /**
@@ -31,7 +32,10 @@ export function rulesFor(latest: Version, inForce: Manifest, unused: readonly st
   if (inForce.replicate === 'changes') {
     if (hasSchema(inForce) === hasSchema(code)) return latest;
     const [stored, declared] = hasSchema(code) ? ['memory', 'SQLite'] : ['SQLite', 'memory'];
-    throw wrongCode(`the state of ${name} is in ${stored}, and this code keeps it in ${declared}. ${RESET_HINT}`);
+    const advice = hasSchema(code) ? `: ${MOVE_HINT}` : '';
+    throw wrongCode(
+      `the state of ${name} is in ${stored}, and this code keeps it in ${declared}${advice}. ${RESET_HINT}`,
+    );
   }
   if (code.replicate === 'changes' && version >= code.version)
     throw wrongCode(

@@ -26,6 +26,9 @@ With --from, the cluster begins with a backup of "raftctl snapshot save", or an 
 command sends the file, and ends once its data is served. It fails if a cluster exists. The default timeout does not
 limit the transfer. An archive is a folder or s3://BUCKET/PREFIX: see "raftctl archive". The node replays its log.
 
+--tasks-from moves a state from memory to SQLite: see docs/reference/growth.md. A node of an older build refuses that,
+as "not a complete backup".
+
 Never run it from a start script: after a loss of all directories it would create an empty cluster, unless the
 nodes find a backup of theirs in their archive.
 `;
@@ -56,6 +59,7 @@ async function openFile(file: string): Promise<BackupStream> {
 
 interface Flags extends TargetFlags {
   readonly from?: string;
+  readonly tasksFrom?: string;
   readonly clusterVersion?: string;
 }
 
@@ -66,14 +70,17 @@ function versionLimitOf({ clusterVersion }: Flags): number {
 }
 
 async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResult> {
-  const { at, before, cluster } = call.options;
-  const restored = await (await import('./archive-restore.js')).restoreIfArchive(call, from);
+  const { at, before, cluster, tasksFrom } = call.options;
+  const restored =
+    tasksFrom === undefined ? await (await import('./archive-restore.js')).restoreIfArchive(call, from) : undefined;
   if (restored !== undefined) return restored;
   // This comes first, so that a mistyped folder is reported as missing.
   const file = await openFile(from);
   if ((at ?? before ?? cluster) !== undefined)
     throw new InvalidArgumentError(`${from} is no archive, so it has only one state`);
-  return await new ClusterRestore(call, file).run();
+  const backup =
+    tasksFrom === undefined ? file : await (await import('./tasks-from.js')).addTasks(from, file, tasksFrom);
+  return await new ClusterRestore(call, backup).run();
 }
 
 async function init(call: OnlineCall<Flags>): Promise<number> {
@@ -82,6 +89,8 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
     throw new InvalidArgumentError('--at, --before and --cluster need --from, which names the archive');
   if (from === undefined && (acceptDifferences ?? migrate) !== undefined)
     throw new InvalidArgumentError('--accept-differences and --migrate need --from, which names the archive');
+  if (from === undefined && call.options.tasksFrom !== undefined)
+    throw new InvalidArgumentError('--tasks-from needs --from, which names the plain SQLite database');
   const limit = versionLimitOf(call.options);
   const deadline = performance.now() + (call.namedTimeout ?? Infinity);
   const result = await (from === undefined ? new ClusterInit(call).run() : restore(call, from));
@@ -104,6 +113,10 @@ export function initCommand(calls: Calls): Command {
         '--cluster-version <version>',
         'raise a new cluster no further (default: the highest version that every member supports)',
       ).conflicts('from'),
+    )
+    .option(
+      '--tasks-from <file>',
+      'with a plain database: keep the timers, effects and idempotency keys of this backup',
     )
     .option(
       '--accept-differences',
