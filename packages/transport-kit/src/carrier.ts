@@ -73,6 +73,8 @@ export interface CarrierListener {
    * @throws {InvalidArgumentError} if they are invalid. The previous ones then stay in use.
    */
   reload(tls: TlsOptions): void;
+  /** @internal The admitted connections of clients. */
+  readonly clients?: number;
   /** Terminates connections whose handshake has timed out. */
   tick(): void;
   /** Stops listening; resolves when the port is free and every connection that came through it has ended. */

@@ -556,6 +556,12 @@ export class FrameTransport implements Transport {
     return this.#peers?.certificateRefusals() ?? new Map<NodeId, Failure>();
   }
 
+  /** @internal */
+  clientConnections(): { readonly used: number; readonly limit: number } | undefined {
+    const used = this.#listener?.clients;
+    return used === undefined ? undefined : { used, limit: this.#limits.maxConnections };
+  }
+
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;

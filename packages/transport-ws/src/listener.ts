@@ -56,6 +56,10 @@ export class Listener implements CarrierListener {
     return this.#source.listen();
   }
 
+  get clients(): number {
+    return this.#admission.clients;
+  }
+
   admit(channel: Channel, as: Admitted): string | undefined {
     return channel instanceof WsChannel ? this.#admission.admit(channel.socket, as) : undefined;
   }

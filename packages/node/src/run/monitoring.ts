@@ -2,6 +2,7 @@ import type { MountedService, RaftHost } from '@lolraft/raft-core';
 import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import type { Check } from '../health/check.js';
+import { clientLimitsCheck, clientLimitsMetrics } from '../health/client-limits.js';
 import { DelayMonitor } from '../health/delay-monitor.js';
 import { Health } from '../health/health.js';
 import { healthRoutesWith } from '../health/routes.js';
@@ -95,7 +96,7 @@ export class Monitoring {
 
   /** Begins to count, and returns the service for `raftctl metrics`. @param ofApp the metrics of the app. */
   countMetrics(host: RaftHost, ofApp: readonly MetricSource[]): MountedService {
-    const sources = [...ofApp, stoppedGroupsMetrics(host)];
+    const sources = [...ofApp, stoppedGroupsMetrics(host), clientLimitsMetrics(host)];
     this.#counted = new CountedMetrics(host);
     this.#sources = [this.#counted, ...sources];
     for (const source of this.#sources) this.#options.metricsPage?.attach(source);
@@ -109,7 +110,7 @@ export class Monitoring {
   attach(host: RaftHost, app: AppParts, caller: StatusCaller, groups: readonly string[]): void {
     // Not earlier, because a start may block the event loop without harm.
     this.#delays = new DelayMonitor(host);
-    this.notes.push(...this.#delays.checks);
+    this.notes.push(...this.#delays.checks, clientLimitsCheck(host));
     if (app.placedGroup === undefined) {
       this.health.requiredGroups = groups;
       this.notes.push(stoppedGroupsCheck(host));

@@ -228,6 +228,9 @@ export interface Transport {
   /** @internal The same, with each reason as a field. */
   certificateRefusals?(): ReadonlyMap<NodeId, Failure>;
 
+  /** @internal The connections of clients, and their limit. Undefined before the start. */
+  clientConnections?(): { readonly used: number; readonly limit: number } | undefined;
+
   /** @internal It is another function after each change of the certificates. */
   readonly threadCaller?: ThreadCaller | undefined;
 

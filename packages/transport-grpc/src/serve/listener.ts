@@ -264,6 +264,10 @@ export class GrpcListener implements CarrierListener {
     return guard;
   }
 
+  get clients(): number {
+    return this.#admission.clients;
+  }
+
   admit(channel: Channel, as: Admitted): string | undefined {
     const socket = this.#sockets.get(channel.remote);
     const problem = socket === undefined ? undefined : this.#admission.admit(socket, as);

@@ -59,6 +59,11 @@ export class Admission {
     this.#limits = limits;
   }
 
+  /** The admitted connections of clients. */
+  get clients(): number {
+    return this.#counts.client;
+  }
+
   /**
    * Registers a TCP connection that has just been accepted.
    * @param now The time of the `AwakeClock`, in milliseconds.

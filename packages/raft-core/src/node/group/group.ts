@@ -193,6 +193,12 @@ export class RaftGroup {
     return this.checkpoint();
   }
 
+  /** @internal The open sessions, and their limit. */
+  get sessionUsage(): { readonly used: number; readonly limit: number } {
+    const { size, settings } = this.#driver.applier.sessions;
+    return { used: size, limit: settings.maxSessions };
+  }
+
   /** @internal What a backup of the applied state needs beside the app's snapshot. The app must be idle. */
   describeApplied(): { readonly header: Omit<ResourceHeader, 'cluster'>; readonly sessions: FrozenSessions } {
     const { applied: index, appliedTime: time, sessions } = this.#driver.applier;

@@ -546,6 +546,18 @@ export class RaftHost {
     return this.#groups.list();
   }
 
+  /** @internal What clients use of their limits: the connections of this host, and the sessions of its fullest group. */
+  clientUsage(): { readonly name: 'connections' | 'sessions'; readonly used: number; readonly limit: number }[] {
+    const connections = this.#transport.clientConnections?.();
+    let sessions: RaftGroup['sessionUsage'] = { used: 0, limit: 1 };
+    for (const { sessionUsage: each } of this.groups.values())
+      if (each.used / each.limit > sessions.used / sessions.limit) sessions = each;
+    return [
+      { name: 'sessions', ...sessions },
+      ...(connections ? [{ name: 'connections', ...connections } as const] : []),
+    ];
+  }
+
   /** @internal The stored groups that do not run, apart from those that are being created, started or removed. */
   stoppedGroups(): GroupId[] {
     return this.#groups.listStopped();
