@@ -1,4 +1,5 @@
 export { backUpDatabase, type BackupOptions } from './backup.js';
 export { sqlite, type SqliteState } from './declare.js';
 export { migrations, type Migrations, type MigrationsOptions } from './migrations.js';
+export { extendedCode, type ExtendedCode } from './sql/extended-codes.js';
 export type { Database, RunResult, SqlParameters, SqlValue, Statement } from './database.js';

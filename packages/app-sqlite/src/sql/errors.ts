@@ -1,6 +1,7 @@
 import { AppError, CorruptionError, StorageFailedError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { bugError } from '@lolraft/app/internal';
+import { extendedCodeOfBinding } from './extended-codes.js';
 
 /** The names of result codes, which node:sqlite gives as numbers. */
 const NAMES: Readonly<Record<number, string>> = {
@@ -68,7 +69,9 @@ export function asAppError(error: unknown, hasWriteLock = false): AppError | und
   if (error instanceof AppError) return error;
   const code = resultCodeOf(error);
   if (DETERMINISTIC.has(code) || (hasWriteLock && code === 'BUSY'))
-    return new AppError(`SQLITE_${code}`, errorMessage(error) + (code === 'CORRUPT_VTAB' ? REBUILD : ''));
+    return new AppError(`SQLITE_${code}`, errorMessage(error) + (code === 'CORRUPT_VTAB' ? REBUILD : ''), {
+      data: { extendedCode: extendedCodeOfBinding(error) ?? `SQLITE_${code}` },
+    });
   // An endless recursion of the app may overflow the stack inside a statement.
   return error instanceof RangeError && error.message.includes('call stack')
     ? bugError('COMMAND_FAILED', error.message)
@@ -118,6 +121,6 @@ export function isDamage(error: unknown): boolean {
 
 /** Whether the error of a binding is that of NOT NULL, or of a type in a STRICT table. */
 export function isColumnError(error: unknown): boolean {
-  const { code, errcode = code } = error as { readonly code?: unknown; readonly errcode?: unknown };
-  return /^(SQLITE_CONSTRAINT_(NOTNULL|DATATYPE)|1299|3091)$/.test(String(errcode));
+  const code = extendedCodeOfBinding(error);
+  return code === 'SQLITE_CONSTRAINT_NOTNULL' || code === 'SQLITE_CONSTRAINT_DATATYPE';
 }

@@ -52,7 +52,7 @@ type Method<Input, Options, Result> = undefined extends Input
  *   several commands, or do it in a migration.
  * - `MIGRATION_FAILED`: A named migration has failed, and has changed nothing. Correct it, or roll back.
  * - `SQLITE_CONSTRAINT`, `SQLITE_ERROR`: A statement breaks a constraint, or is wrong. Other result codes of SQLite
- *   have the same prefix.
+ *   have the same prefix. `extendedCode(error)` of `@lolraft/app-sqlite` says which kind of constraint.
  * - `SQL_REFUSED`: The statement is unsafe, or would make nodes differ. The message says why.
  * - `IDEMPOTENCY_KEY_REUSED`: The idempotency key was used with another command or input.
  * - `MEMORY_FULL`: The state has reached its memory limit, and the command would add to it. Delete data, or give all
