@@ -20,7 +20,7 @@ export interface Statement<Row = Record<string, SqlValue>> {
   /**
    * Like `all`, but in a worker thread, so that a slow statement delays neither heartbeats nor commands. Only for a
    * query, which returns the promise. All statements of the query see one state. For that, a query that also has
-   * synchronous statements runs again when the thread is free.
+   * synchronous statements runs again when the thread is free. With Drizzle, use `inWorker`.
    */
   allInWorker(...parameters: SqlParameters): Promise<Row[]>;
   /** The same statement with arrays as rows. */

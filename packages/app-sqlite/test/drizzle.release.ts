@@ -82,11 +82,11 @@ const TERMINAL = `
 function appOf(relations: string): string {
   return `
   import { deepEqual, rejects } from 'node:assert/strict';
-  import { sqlite } from '@lolraft/app-sqlite';
+  import { extendedCode, inWorker, sqlite } from '@lolraft/app-sqlite';
   import * as orm from 'drizzle-orm';
   import { drizzle } from 'drizzle-orm/better-sqlite3';
-  import { blob, integer, numeric, real, sqliteTable, text } from 'drizzle-orm/sqlite-core';
-  import { defineApp } from 'lolraft';
+  import { alias, blob, integer, numeric, real, sqliteTable, text } from 'drizzle-orm/sqlite-core';
+  import { defineApp, start } from 'lolraft';
   import { testCluster } from 'lolraft/testing';
 
   const t = sqliteTable('t', {
@@ -107,6 +107,14 @@ function appOf(relations: string): string {
     commands: {
       add: (db) => deepEqual(db.insert(t).values(row).returning().get(), row),
       again: (db) => void db.run(orm.sql\`INSERT INTO t (id) VALUES (1)\`),
+      caught(db) {
+        try {
+          return db.insert(t).values({ id: 1 }).run();
+        } catch (error) {
+          return extendedCode(error);
+        }
+      },
+      misplaced: (db) => inWorker(db.select().from(t)),
       nested(db) {
         const { changes } = db.transaction((tx) => tx.insert(t).values({ id: 2, up: 1 }).run());
         try {
@@ -124,6 +132,18 @@ function appOf(relations: string): string {
         const found = db.query.t.findMany({ columns: { id: true }, with: { parent: { columns: { at: true } } } });
         return found.sync();
       },
+      slow(db) {
+        const parent = alias(t, 'parent');
+        const withParent = { columns: { id: true }, with: { parent: { columns: { at: true } } } } as const;
+        return Promise.all([
+          inWorker(db.select().from(t).leftJoin(parent, orm.eq(t.up, parent.id)).orderBy(t.id)),
+          inWorker(db.select({ rows: orm.count(), latest: orm.max(t.at) }).from(t)),
+          inWorker(db.query.t.findMany(withParent)),
+          inWorker(db.query.t.findFirst()),
+          inWorker(db.query.t.findFirst({ offset: 2 })),
+        ]);
+      },
+      write: (db) => inWorker(db.delete(t).returning()),
     },
   });
   await using cluster = await testCluster(app, options);
@@ -132,6 +152,22 @@ function appOf(relations: string): string {
     await rejects(call(), { appCode: 'SQLITE_CONSTRAINT' });
   deepEqual(await cluster.commands.nested(), 1);
   deepEqual(await cluster.queries.check(), [{ id: 1, parent: null }, { id: 2, parent: { at: row.at } }]);
+  deepEqual(await cluster.commands.caught(), 'SQLITE_CONSTRAINT_PRIMARYKEY');
+
+  // Only a database in a file has a worker thread.
+  const members = { n1: 'ws://127.0.0.1:0' };
+  await using node = await start({ ...options, id: 'n1', members, app });
+  await node.commands.add();
+  await node.commands.nested();
+  const [joined, totals, many, first, none] = await node.queries.slow();
+  deepEqual(joined.map((each) => [each.t.id, each.parent]), [[1, null], [2, row]]);
+  deepEqual(totals satisfies { rows: number; latest: Date | null }[], [{ rows: 2, latest: row.at }]);
+  deepEqual(many.map(({ id, parent }) => [id, parent?.at?.getTime()]), [[1, undefined], [2, 5]]);
+  // @ts-expect-error findFirst may find nothing.
+  void first.id;
+  deepEqual([first, none], [row, undefined]);
+  await rejects(node.commands.misplaced(), { appCode: 'SQL_REFUSED' });
+  await rejects(node.queries.write(), { appCode: 'OUTSIDE_COMMAND' });
 
   await using plain = await testCluster(defineApp({
     name: 'b',

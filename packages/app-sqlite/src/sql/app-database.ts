@@ -9,7 +9,7 @@ import {
   warnIfUnhandled,
 } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
-import type { Database, SqlValue, Statement } from '../database.js';
+import type { Database, SqlParameters, SqlValue, Statement } from '../database.js';
 import { cached, type Connection, type NativeStatement } from './binding.js';
 import { asAppError, isColumnError, refused } from './errors.js';
 import { withRankErrorCode } from './rank-errors.js';
@@ -58,6 +58,29 @@ interface Prepared extends StatementInfo {
  */
 let running: { readonly database: AppDatabase; readonly call: Call } | undefined;
 
+/** A call of a statement's `run`, `get` or `all` that `intercept` has kept from running. */
+export interface InterceptedStatement {
+  readonly sql: string;
+  /** Runs it as `allInWorker` does. @param caller names the app's call in a refusal. */
+  readInWorker(caller: string): Promise<unknown[]>;
+}
+
+/** Returns the rows that the statement's caller gets. */
+type Interceptor = (statement: InterceptedStatement) => unknown[];
+
+let interceptor: Interceptor | undefined;
+
+/** During `work`, statements go to `replacement` instead of the database. That needs no running call. */
+export function intercept<T>(replacement: Interceptor, work: () => T): T {
+  const outer = interceptor;
+  interceptor = replacement;
+  try {
+    return work();
+  } finally {
+    interceptor = outer;
+  }
+}
+
 const NO_OPERATION = 'SELECT 1 WHERE 0';
 
 /** What the app's code gets. It enforces the rules of the running call. */
@@ -78,6 +101,8 @@ export class AppDatabase implements Database {
 
   enter(call: Call): Call {
     running = { database: this, call };
+    // A time limit may have interrupted `intercept` before it could reset this.
+    interceptor = undefined;
     this.rowDigest = 0;
     return call;
   }
@@ -140,9 +165,27 @@ export class AppDatabase implements Database {
   #statement<Row>(text: string, isRaw: boolean): Statement<Row> {
     const shape = (row: readonly SqlValue[], { columns }: Prepared): Row =>
       toRow(row, isRaw ? undefined : columns) as Row;
+    const readInWorker = (parameters: SqlParameters, caller: string): Promise<Row[]> =>
+      this.#execute(
+        text,
+        parameters,
+        (prepared, values, call) => {
+          const { now, query } = call.environment;
+          if (query === undefined || prepared.kind !== 'read')
+            throw refused(caller, 'it is only for a SELECT of a query');
+          const reading =
+            this.#current.#readInWorker?.(prepared.sql, values, now, query, call, (row) => shape(row, prepared)) ??
+            Promise.resolve(allRows(prepared, values, shape));
+          return HandledPromise.resolve(reading).then((rows) => rows as Row[]);
+        },
+        true,
+      );
+    const intercepted = (parameters: SqlParameters): Row[] | undefined =>
+      interceptor?.({ sql: text, readInWorker: (caller) => readInWorker(parameters, caller) }) as Row[] | undefined;
     const statement: Statement<Row> = {
-      run: (...parameters) =>
-        this.#execute(text, parameters, (prepared, values) => {
+      run: (...parameters) => {
+        if (intercepted(parameters) !== undefined) return { changes: 0, lastInsertRowid: 0 };
+        return this.#execute(text, parameters, (prepared, values) => {
           const { native, columns, kind } = prepared;
           // A binding's `run` may stop at the first row.
           if (columns.length > 0) allRows(prepared, values, () => undefined);
@@ -151,30 +194,22 @@ export class AppDatabase implements Database {
             changes: kind === 'write' ? Number(changes) : 0,
             lastInsertRowid: fromSql(lastInsertRowid) as number | bigint,
           };
-        }),
-      get: (...parameters) =>
-        this.#execute(text, parameters, (prepared, values) => {
+        });
+      },
+      get: (...parameters) => {
+        const rows = intercepted(parameters);
+        if (rows !== undefined) return rows[0];
+        return this.#execute(text, parameters, (prepared, values) => {
           // A write may report a violated constraint only after its last row.
           if (prepared.kind !== 'read') return allRows(prepared, values, shape)[0];
           const row = prepared.native.get(...values);
           return row && shape(row, prepared);
-        }),
-      all: (...parameters) => this.#execute(text, parameters, (prepared, values) => allRows(prepared, values, shape)),
-      allInWorker: (...parameters) =>
-        this.#execute(
-          text,
-          parameters,
-          (prepared, values, call) => {
-            const { now, query } = call.environment;
-            if (query === undefined || prepared.kind !== 'read')
-              throw refused('allInWorker', 'it is only for a SELECT of a query');
-            const reading =
-              this.#current.#readInWorker?.(prepared.sql, values, now, query, call, (row) => shape(row, prepared)) ??
-              Promise.resolve(allRows(prepared, values, shape));
-            return HandledPromise.resolve(reading).then((rows) => rows as Row[]);
-          },
-          true,
-        ),
+        });
+      },
+      all: (...parameters) =>
+        intercepted(parameters) ??
+        this.#execute(text, parameters, (prepared, values) => allRows(prepared, values, shape)),
+      allInWorker: (...parameters) => readInWorker(parameters, 'allInWorker'),
       raw: () => this.#statement(text, true),
     };
     // Drizzle 1.0 calls this method of better-sqlite3. Integers are exact without it.
