@@ -2,6 +2,7 @@ import type { CallerOptions, ReadOptions } from '@lolraft/raft-client';
 import {
   AppError,
   checkOptionNames,
+  EntryTooLargeError,
   InvalidArgumentError,
   unwrapResponse,
   systemClock,
@@ -25,6 +26,7 @@ import {
 } from '../machine/messages.js';
 import { decodeResult } from '../machine/response.js';
 import { encode } from '../state/codec.js';
+import { DEFAULT_FILE_LIMIT, INPUT_LIMIT } from '../state/entry-limit.js';
 import type { Positioned } from './own-writes.js';
 import { OpenWatches, type WatchOptions, type WatchSource } from './watch.js';
 import { type Trace, traceOf } from '../tracing.js';
@@ -120,7 +122,7 @@ export class Caller<K extends string | undefined> {
     trace?: Trace,
   ): Uint8Array {
     const { app, cluster, version, migrations, sqlHash } = this.#names;
-    const text = encode(input, () => `the input of ${name}`);
+    const text = encode(input, () => `the input of ${name}`, undefined, type === 'call' ? INPUT_LIMIT : undefined);
     // Any node may serve a query or a watch, so no response of the leader can ask for them.
     const drops =
       type === 'query' && Object.hasOwn(this.#schemas, name) ? droppedBySchema(this.#schemas, name, text) : undefined;
@@ -159,7 +161,11 @@ export class Caller<K extends string | undefined> {
         return send(each);
       }
     };
-    return decodeResult(await this.#call(options, send));
+    try {
+      return decodeResult(await this.#call(options, send));
+    } catch (error) {
+      throw error instanceof EntryTooLargeError ? withFileLimit(error) : error;
+    }
   }
 
   #addDrops(request: Uint8Array): Uint8Array {
@@ -202,6 +208,15 @@ export class Caller<K extends string | undefined> {
     };
     return this.#watches.open(source, key, options);
   }
+}
+
+/** The node's message has its limit, but the node does not know how an input is encoded. */
+function withFileLimit(error: EntryTooLargeError): EntryTooLargeError {
+  const { message, stack } = error;
+  error.message = `${message}. ${DEFAULT_FILE_LIMIT}`;
+  // Node prints the stack of an uncaught error, which has a copy of the message.
+  if (stack !== undefined) error.stack = stack.replace(message, () => error.message);
+  return error;
 }
 
 function isPending(error: unknown): boolean {

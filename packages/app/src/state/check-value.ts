@@ -29,9 +29,15 @@ export function showLazyState(this: object): object {
 }
 
 /** @param bytes such as "5000000". */
-export function tooLarge(name: string, bytes: string, isOfState: boolean): Error {
-  const advice = isOfState ? 'split it into rows of a Table' : 'split it over several calls';
-  return invalidValue(`${name} takes ${bytes} bytes, and the limit is 4 MiB: ${advice}`);
+export function tooLarge(name: string, bytes: string, limit: string): Error {
+  return invalidValue(`${name} takes ${bytes} bytes, and ${limit}`);
+}
+
+/** The end of the message of `tooLarge`. A command may catch and store it, so replicas need the same text. */
+export function valueLimit(owners: Owners | undefined): string {
+  return owners === undefined
+    ? 'the limit is 4 MiB: split it over several calls'
+    : 'the limit is 4 MiB: split it into rows of a Table';
 }
 
 /**
@@ -45,7 +51,7 @@ export class ValueCheck {
   readonly #name: () => string;
   readonly #path: (string | number)[] = [];
   #owners: Owners | undefined;
-  readonly #isOfState: boolean;
+  readonly #limit: string;
   /** The characters that each encoding needs at least. */
   #minLength = 0;
   /** Those of all strings. JSON needs them, but devalue stores equal strings once. */
@@ -56,11 +62,12 @@ export class ValueCheck {
   /**
    * @param name names the value in error messages.
    * @param owners is shared by all values that one command stores, to find an object that is in two of them.
+   * @param limit ends the message for a value that is too large.
    */
-  constructor(name: () => string, owners?: Owners) {
+  constructor(name: () => string, owners?: Owners, limit = valueLimit(owners)) {
     this.#name = name;
     this.#owners = owners;
-    this.#isOfState = owners !== undefined;
+    this.#limit = limit;
   }
 
   /** Whether JSON restores the value. Valid after `visit`. */
@@ -80,7 +87,7 @@ export class ValueCheck {
   }
 
   #checkLength(length: number): void {
-    if (length > MAX_VALUE_LENGTH) throw tooLarge(this.#name(), `at least ${Math.floor(length)}`, this.#isOfState);
+    if (length > MAX_VALUE_LENGTH) throw tooLarge(this.#name(), `at least ${Math.floor(length)}`, this.#limit);
   }
 
   /** Whether the value is a primitive that JSON restores. It also counts the length of a string. */

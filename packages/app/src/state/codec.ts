@@ -1,6 +1,6 @@
 import { types } from 'node:util';
 import { parse, stringify } from 'devalue';
-import { isPlainObject, MAX_VALUE_LENGTH, type Owners, tooLarge, ValueCheck } from './check-value.js';
+import { isPlainObject, MAX_VALUE_LENGTH, type Owners, tooLarge, ValueCheck, valueLimit } from './check-value.js';
 
 /** Precedes the output of devalue. No JSON text begins with it. */
 const DEVALUE = '~';
@@ -25,12 +25,13 @@ const REVIVERS = {
  * A value that JSON restores exactly is stored as JSON, which takes half the time of devalue.
  * @param name names the value in error messages.
  * @param owners see `ValueCheck`. Only the values of a state have them.
+ * @param limit see `ValueCheck`.
  * @throws {AppError} `INVALID_VALUE` if `decode` would not restore the value, or if the value is too large.
  */
-export function encode(value: unknown, name: () => string, owners?: Owners): string {
-  const check = new ValueCheck(name, owners);
+export function encode(value: unknown, name: () => string, owners?: Owners, limit?: string): string {
+  const check = new ValueCheck(name, owners, limit);
   check.visit(value);
-  return checkLength(encodeChecked(value, check), name, owners);
+  return checkLength(encodeChecked(value, check), name, owners, limit);
 }
 
 /** @param check has visited the value. */
@@ -40,8 +41,8 @@ export function encodeChecked(value: unknown, check: ValueCheck): string {
 }
 
 /** @returns the text. @throws {AppError} `INVALID_VALUE` */
-export function checkLength(text: string, name: () => string, owners: Owners | undefined): string {
-  if (text.length > MAX_VALUE_LENGTH) throw tooLarge(name(), String(text.length), owners !== undefined);
+export function checkLength(text: string, name: () => string, owners: Owners | undefined, limit?: string): string {
+  if (text.length > MAX_VALUE_LENGTH) throw tooLarge(name(), String(text.length), limit ?? valueLimit(owners));
   return text;
 }
 
