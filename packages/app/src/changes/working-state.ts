@@ -19,6 +19,7 @@ import type { Meta } from '../machine/snapshot.js';
 import { heapBytesOfRecord, Tasks } from '../machine/tasks.js';
 import type { StateChanges } from '../state/changes.js';
 import { hasDatabase } from '../state/database.js';
+import { fileLimit } from '../state/entry-limit.js';
 import { cloneState, storeChanges, type StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import type { OwnEntry } from './change-log.js';
@@ -182,6 +183,6 @@ function checkSize(name: string, state: string, results: string[], { changes }: 
     throw bugError(
       'CHANGES_TOO_LARGE',
       `the changes and the result of ${name} take ${sizeText(bytes)}, and the limit is ${sizeText(maxBytes)}: ` +
-        'split the work over several commands, or do it in a migration',
+        `split the work over several commands, or do it in a migration. ${fileLimit(maxBytes)}`,
     );
 }
