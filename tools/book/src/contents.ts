@@ -95,6 +95,7 @@ export const REFERENCE: Parts = {
     'docs/reference/bad-command.md': 'Skipping a bad command',
     'docs/reference/development.md': 'The development mode',
     'docs/reference/bugs.md': 'Errors and time limits',
+    'docs/reference/recipes.md': 'Recipes',
     'docs/reference/sqlite.md': 'SQLite',
     'docs/reference/start.md': 'start and connect',
     'docs/reference/tracing.md': 'Traces and async context',

@@ -18,6 +18,7 @@ const PRINTED = {
   'sharding.md': [],
   'sqlite.md': ['Files and failures', 'Bundle the server'],
   'upgrade.md': [],
+  'reference/recipes.md': ['Uploads'],
   'runbooks/backup-and-restore.md': [],
   'runbooks/damaged-directory.md': ['More than one', 'A second cluster'],
   'runbooks/losing-a-majority.md': ['Excluded hosts', 'A second map'],
