@@ -97,6 +97,7 @@ export const REFERENCE: Parts = {
     'docs/reference/bugs.md': 'Errors and time limits',
     'docs/reference/recipes.md': 'Recipes',
     'docs/reference/sqlite.md': 'SQLite',
+    'docs/reference/growth.md': 'Growth',
     'docs/reference/start.md': 'start and connect',
     'docs/reference/tracing.md': 'Traces and async context',
     'docs/reference/sharding.md': 'Shards',

@@ -54,6 +54,8 @@ type Method<Input, Options, Result> = undefined extends Input
  * - `SQLITE_CONSTRAINT`, `SQLITE_ERROR`: A statement breaks a constraint, or is wrong. Other result codes of SQLite
  *   have the same prefix. `extendedCode(error)` of `@lolraft/app-sqlite` says which kind of constraint.
  * - `SQL_REFUSED`: The statement is unsafe, or would make nodes differ. The message says why.
+ * - `ROW_COUNT_DIFFERS`: The SQL of `raftctl app sql` would change another number of rows than was confirmed. Run
+ *   it again.
  * - `IDEMPOTENCY_KEY_REUSED`: The idempotency key was used with another command or input.
  * - `MEMORY_FULL`: The state has reached its memory limit, and the command would add to it. Delete data, or give all
  *   nodes a larger heap. Then retry, also with the same idempotency key.
