@@ -33,6 +33,8 @@ describe('the limits for clients', () => {
             ]!.status();
       };
       try {
+        // The node's own client takes a connection too.
+        expect(await severity()).to.equal(undefined);
         await fill(7);
         expect([used(), await severity()]).to.deep.equal([7, undefined]);
         await fill(8);
