@@ -38,6 +38,8 @@ export class Functions {
   indexed = new Set<string>();
   /** The number of random values since `use`. */
   draws = 0;
+  /** Whether a statement has read the clock or a random number since `use`. */
+  isTimed = false;
   /** Called before each date and random value. A throw stops the statement. */
   onCall: (() => void) | undefined;
   readonly #connection: Connection;
@@ -58,7 +60,7 @@ export class Functions {
     connection.exec('PRAGMA trusted_schema = ON');
     for (const name of TIME_VALUES.keys()) this.#defineTime(`_lol_${name}`, name);
     for (const [name, original] of Object.entries(CURRENT))
-      connection.define(name, false, () => this.#call(original, [this.#now]));
+      connection.define(name, false, () => this.#call(original, [this.#readClock()]));
     connection.define('random', false, () => this.#random(8).readBigInt64BE());
     connection.define('randomblob', false, (length) =>
       this.#random(Number(length) >= 1 ? Math.trunc(Number(length)) : 1),
@@ -72,6 +74,7 @@ export class Functions {
   use(environment: Environment): void {
     this.#environment = environment;
     this.draws = 0;
+    this.isTimed = false;
   }
 
   /** Replaces the time functions in a statement of the schema. No guard reaches a default, a trigger or a view. */
@@ -129,7 +132,13 @@ export class Functions {
     this.#connection.define(alias, true, (...values) => this.#time(name, positions, values));
   }
 
-  get #now(): string {
+  #markTimed(): void {
+    this.isTimed = true;
+    this.#environment.query?.reads?.now();
+  }
+
+  #readClock(): string {
+    this.#markTimed();
     return new Date(this.#environment.now).toISOString();
   }
 
@@ -148,7 +157,7 @@ export class Functions {
           `${name}('now')`,
           `an index or generated column calls ${name}. Pass CURRENT_TIMESTAMP instead`,
         );
-      values[position] = this.#now;
+      values[position] = this.#readClock();
       if (keyword !== 'now' && positions.length === 1) values.push('subsec');
     }
     return this.#call(name, values);
@@ -166,6 +175,7 @@ export class Functions {
   #random(length: number): Buffer {
     this.onCall?.();
     if (length > MAX_RANDOM_BYTES) throw this.#refused(`randomblob(${length})`, 'the limit is 4 MiB');
+    this.#markTimed();
     const { seed, index = 0 } = this.#environment;
     if (seed === undefined) return randomBytes(length);
     return createHash('shake256', { outputLength: length })

@@ -118,13 +118,13 @@ async function migrate(request: MigrationRequest): Promise<SqlValue[][]> {
 
 async function respond(request: Request): Promise<ThreadResponse> {
   try {
-    if ('sql' in request) return run(request);
-    if ('page' in request) return readPage(request);
+    if ('sql' in request) return { ...run(request), isTimed: functions?.isTimed };
+    if ('page' in request) return { ...readPage(request), isTimed: functions?.isTimed };
     return { rows: await migrate(request) };
   } catch (error) {
     if (access === 'write') close();
     const { message, appCode, code, errcode, refused } = error as ThreadError;
-    return { message, appCode, code, errcode, refused };
+    return { message, appCode, code, errcode, refused, isTimed: functions?.isTimed };
   } finally {
     if (cursor === undefined && connection?.inTransaction === false) close();
   }

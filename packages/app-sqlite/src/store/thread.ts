@@ -63,7 +63,8 @@ export interface Page {
   readonly hasMore?: boolean;
 }
 
-export type ThreadResponse = Page | ThreadError;
+/** For `isTimed`, see `Functions`. */
+export type ThreadResponse = (Page | ThreadError) & { readonly isTimed?: boolean | undefined };
 
 const PROGRAM = 'thread-main.js';
 let program: string | undefined;
@@ -92,6 +93,8 @@ export class Thread {
   idle: Promise<unknown> = Promise.resolve();
   /** Whether the last statement may have further rows. The next request must then be a `PageRequest`. */
   hasMore = false;
+  /** Whether the last statement has read the clock or a random number, even if it has failed. */
+  isTimed = false;
 
   constructor(data: ThreadData) {
     this.#data = data;
@@ -129,6 +132,7 @@ export class Thread {
     worker.ref();
     const [response] = (await once(worker, 'message')) as [ThreadResponse];
     worker.unref();
+    this.isTimed = response.isTimed === true;
     if ('rows' in response) {
       this.hasMore = response.hasMore === true;
       return response.rows;

@@ -163,7 +163,10 @@ export class WorkerReads {
     if (isAbandoned(read)) return;
     try {
       const isLast = this.#running.length === 1;
-      const rows = await readRows(thread, read, count, isLast).finally(() => read.query.limits?.ofCallbacks());
+      const rows = await readRows(thread, read, count, isLast).finally(() => {
+        if (thread.isTimed) read.query.reads?.now();
+        read.query.limits?.ofCallbacks();
+      });
       if (rows !== undefined && this.#running[0] === read) read.resolve(rows);
     } catch (error) {
       if (!(error instanceof AppError)) throw error;

@@ -63,7 +63,7 @@ interface SharedQuery {
   /** The number of runs that have started. */
   runs: number;
   result?: Uint8Array;
-  /** Whether the result may change with time alone. */
+  /** Whether the result may change with time alone. True during a run, so that a new watcher waits for the next. */
   isTimed: boolean;
   /** When it runs again without a change. During a run: when that times out. */
   dueAt: number;
@@ -92,6 +92,8 @@ export class LiveQueries {
   readonly #joining = new Map<Watcher, SharedQuery>();
   #attached: AppHost | undefined;
   #bytes = 0;
+  /** Counts the calls of `changed`. */
+  #changes = 0;
   #isAllChanged = false;
   #isConfirming = false;
   #isScheduled = false;
@@ -151,6 +153,7 @@ export class LiveQueries {
   /** Call when the state may have changed. A database does not report its changed rows. */
   changed(isAllChanged = this.#machine.usesEngine): void {
     if (this.#queries.size === 0) return;
+    this.#changes++;
     this.#isAllChanged ||= isAllChanged;
     this.#schedule();
   }
@@ -268,10 +271,13 @@ export class LiveQueries {
     const { key, name, request } = query;
     const startedAt = clock.now();
     const reads = new ReadSet();
+    const changes = this.#changes;
     const timeLeft = (): number => (this.#queries.get(key) === query ? startedAt + RUN_TIMEOUT - clock.now() : 0);
     const finish = (result: Uint8Array): void => {
       const isChanged = query.result === undefined || Buffer.compare(query.result, result) !== 0;
-      if (isAudit && isChanged) this.#markImpure(name);
+      // A worker thread may have read a later state.
+      if (isAudit && isChanged && changes === this.#changes) this.#markImpure(name);
+      query.isTimed = reads.usesNow || this.#impure.has(name);
       const idle = IDLE_FACTOR * (clock.now() - startedAt);
       query.dueAt = startedAt + Math.max(idle, query.isTimed ? 0 : AUDIT_INTERVAL);
       publish(query, result, index, isChanged);
@@ -279,11 +285,10 @@ export class LiveQueries {
     this.#remove(query);
     this.#queries.set(key, query);
     query.runs++;
+    query.isTimed = true;
     try {
       const result = this.#runQuery(request, timeLeft, reads);
       this.#dependencies.set(query, reads);
-      // SQL may use 'now' unobserved.
-      query.isTimed = reads.usesNow || this.#machine.engine !== undefined || this.#impure.has(name);
       if (result instanceof Promise) void this.#await(query, result.then(finish));
       else finish(result);
     } catch (error) {

@@ -70,6 +70,8 @@ export interface RunningQuery {
   /** Ends this run of the app's function, and runs it again on the present state. The caller gets that result. */
   repeat?(): void;
   readonly limits?: QueryLimits | undefined;
+  /** Set for a watch. Call `now` if a statement reads the clock or a random number. */
+  readonly reads?: { now(): void } | undefined;
 }
 
 /** The time limits of a query after its function has returned. */

@@ -4,6 +4,7 @@ import type { RunningQuery } from './engine.js';
 /** The call of a query. It has no time left once it has a result or an error, so its other statements are dropped. */
 export class PendingQuery implements RunningQuery {
   readonly name: string;
+  readonly reads: RunningQuery['reads'];
   limits: RunningQuery['limits'];
   readonly #timeLeft: (() => number) | undefined;
   #hasEnded = false;
@@ -11,8 +12,9 @@ export class PendingQuery implements RunningQuery {
   #reject: ((error: RaftError) => void) | undefined;
   #repeat: (() => void) | undefined;
 
-  constructor(name: string, timeLeft: (() => number) | undefined) {
+  constructor(name: string, timeLeft: (() => number) | undefined, reads?: RunningQuery['reads']) {
     this.name = name;
+    this.reads = reads;
     this.#timeLeft = timeLeft;
   }
 
