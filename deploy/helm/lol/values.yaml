@@ -48,6 +48,7 @@ backup:
   restoreIfEmpty: false
 
 # For practising a restore: the nodes write no backups, and an app runs no timers, effects or cron jobs.
+# The release has no PodMonitor and no scrape annotations.
 drill: false
 # A pod that you delete returns with its volume but without a server, for the offline commands of raftctl.
 maintenance: false

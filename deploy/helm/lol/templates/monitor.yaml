@@ -1,4 +1,5 @@
-{{- if (.Values.podMonitor).enabled }}
+{{- /* The end of a scraped drill would fire LolRaftAbsent. */}}
+{{- if and (.Values.podMonitor).enabled (not .Values.drill) }}
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:

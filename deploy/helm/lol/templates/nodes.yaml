@@ -11,6 +11,7 @@ spec:
   replicas: {{ .Values.replicas }}
   # No pod is ready before `raftctl init`, which needs them all. An update still takes one pod at a time.
   podManagementPolicy: Parallel
+  # With Parallel, this has an effect only under the feature gate MaxUnavailableStatefulSet.
   minReadySeconds: 5
   {{- if .Values.maintenance }}
   updateStrategy: { type: OnDelete }
@@ -25,7 +26,7 @@ spec:
   template:
     metadata:
       {{- $annotations := dict }}
-      {{- if not (.Values.podMonitor).enabled }}
+      {{- if not (or (.Values.podMonitor).enabled .Values.drill) }}
         {{- $annotations = dict "prometheus.io/scrape" "true" "prometheus.io/port" "9464" }}
         {{- $_ := set $annotations "prometheus.io/scheme" (lower $scheme) }}
       {{- end }}

@@ -136,6 +136,18 @@ describe('the Helm chart', function () {
       .and.include('publishNotReadyAddresses: true');
   });
 
+  it('lets Prometheus scrape no drill, whose end would fire an alert', async () => {
+    for (const [monitor, text] of [
+      [true, 'kind: PodMonitor'],
+      [false, 'prometheus.io/'],
+    ] as const) {
+      const render = (drill: boolean): Promise<string> =>
+        plane.run('helm', 'template', 'db', CHART, '--set', `podMonitor.enabled=${monitor},drill=${drill}`);
+      expect(await render(false)).to.include(text);
+      expect(await render(true)).not.to.match(/kind: PodMonitor|prometheus\.io\//);
+    }
+  });
+
   it('is valid with the values of the starter', async () => {
     const rendered = await plane.run('helm', 'template', 'seats', CHART, '--values', `${ROOT}starter/values.yaml`);
     expect(rendered).to.include('containerPort: 3000').and.include('LOGIN_SECRET');
