@@ -24,8 +24,10 @@ groups:
           description: It needs attention, although it may still serve. `raftctl status` says what to do.
       - alert: LolRaftAbsent
         # The first part names a cluster among several. The second has no time limit, and spares builds before 0.3.
+        # The usual job for annotated pods has all releases of the Helm chart, and adds the other two labels.
         expr: >-
-          (count by (job) (count_over_time(lol_problems{kind=""}[1d])) unless count by (job) (lol_problems or lol_raft_groups))
+          (count by (job, namespace, app_kubernetes_io_instance) (count_over_time(lol_problems{kind=""}[1d]))
+          unless count by (job, namespace, app_kubernetes_io_instance) (lol_problems or lol_raft_groups))
           or on () (absent(lol_problems) and absent(lol_raft_groups))
         for: 2m
         labels:

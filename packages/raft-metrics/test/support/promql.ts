@@ -13,7 +13,7 @@ import {
 import { ALL_METRICS, type LabelName, type MetricDefinition } from '../../src/index.js';
 
 /** Labels that the scraper adds. */
-const SCRAPE_LABELS = ['instance', 'job'];
+const SCRAPE_LABELS = ['instance', 'job', 'namespace', 'app_kubernetes_io_instance'];
 
 const VALUES: Partial<Record<LabelName, readonly string[]>> = {
   role: [...ROLES, ...MEMBER_ROLES],
