@@ -23,6 +23,11 @@ function packagesOf(entry: string): Set<string> {
 }
 
 describe('the entry points', () => {
+  it('need no Prometheus client for their types', () => {
+    for (const name of readdirSync(new URL('prometheus', SOURCES)))
+      expect(readFileSync(new URL(`prometheus/${name}`, SOURCES), 'utf8')).not.to.match(/from '@?prom/);
+  });
+
   // Each exporter loads without the other's library, and neither imports its own at run time.
   for (const entry of ['index.ts', 'prometheus/index.ts', 'opentelemetry/index.ts'])
     it(`${entry} needs nothing at run time but raft-core`, () => {

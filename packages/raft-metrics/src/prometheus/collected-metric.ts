@@ -1,4 +1,3 @@
-import type { Metric } from 'prom-client';
 import type { MetricDescription } from '../family.js';
 import type { Labels } from '../series.js';
 
@@ -11,8 +10,8 @@ export interface ScrapedValue {
 }
 
 /**
- * The minimal metric that a prom-client registry accepts. Unlike prom-client's own classes, it computes its values at
- * scrape time, and a histogram does not hash its labels for each observation.
+ * The minimal metric that a Prometheus client's registry accepts. Unlike the client's own classes, it computes its
+ * values at scrape time, and a histogram does not hash its labels for each observation.
  */
 export class CollectedMetric {
   /** Mutable, because an OpenMetrics registry strips `_total` from the names of counters. */
@@ -40,10 +39,5 @@ export class CollectedMetric {
   /** Resets a counter or histogram. Has no effect on a gauge. */
   reset(): void {
     this.#reset();
-  }
-
-  /** A cast for the registry, whose types require its own classes. It only uses `name`, `type`, `get` and `reset`. */
-  get forRegistry(): Metric {
-    return this as unknown as Metric;
   }
 }

@@ -1,20 +1,23 @@
 import type { RaftHost } from '@lolraft/raft-core';
-import type { Registry } from 'prom-client';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { cumulative } from '../bucket-counts.js';
 import { CountedMetrics } from '../counted-metrics.js';
 import type { HistogramFamily, MetricDescription, MetricFamily, MetricSource } from '../family.js';
 import { CollectedMetric, type ScrapedValue } from './collected-metric.js';
 
-/** A Prometheus or OpenMetrics registry. */
-type AnyRegistry = Pick<Registry, 'registerMetric' | 'removeSingleMetric' | 'getSingleMetric'>;
+/** A `Registry` of `@prometheus-io/client` or `prom-client`. The type names neither, so that one of them suffices. */
+interface AnyRegistry {
+  registerMetric(metric: object): void;
+  removeSingleMetric(name: string): void;
+  getSingleMetric(name: string): unknown;
+}
 
 export interface PrometheusOptions {
   /** Where the metrics go. One registry has the metrics of one host; `Registry.merge` joins several. */
   readonly registry: AnyRegistry;
 }
 
-/** The metrics of one host, or of an app, in a registry of prom-client, from `attach` until `detach`. */
+/** The metrics of one host, or of an app, in the registry of a Prometheus client, from `attach` until `detach`. */
 export class PrometheusMetrics implements Disposable {
   readonly #registry: AnyRegistry;
   readonly #source: MetricSource;
@@ -62,7 +65,7 @@ export class PrometheusMetrics implements Disposable {
         this.#families = undefined;
       },
     );
-    this.#registry.registerMetric(collected.forRegistry);
+    this.#registry.registerMetric(collected);
     this.#registered.set(name, collected);
   }
 
@@ -79,8 +82,8 @@ export class PrometheusMetrics implements Disposable {
   /** Unregisters the metrics, and stops counting unless the source is shared. Idempotent. */
   detach(): void {
     this.#own?.[Symbol.dispose]();
-    for (const [name, { forRegistry }] of this.#registered)
-      if (this.#registry.getSingleMetric(name) === forRegistry) this.#registry.removeSingleMetric(name);
+    for (const [name, collected] of this.#registered)
+      if (this.#registry.getSingleMetric(name) === collected) this.#registry.removeSingleMetric(name);
     this.#registered.clear();
   }
 
