@@ -20,7 +20,7 @@ async function importRecipe(): Promise<Tracer> {
   const source = blocksOf('docs/reference/tracing.md')[0]!.text;
   const code = ts
     .transpile(source, { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext })
-    .replace('@opentelemetry/api', (name) => import.meta.resolve(name));
+    .replaceAll(/@opentelemetry\/\w+/g, (name) => import.meta.resolve(name));
   return (await import(`data:text/javascript,${encodeURIComponent(code)}`)).tracer;
 }
 
@@ -113,6 +113,14 @@ describe('a trace', function () {
       ['ann', 'bob'].flatMap((user) => under(user, [`command refuse (${user})`, ...paths])).sort(),
     );
   }
+
+  it('does not depend on the global propagator', async () => {
+    // Like B3, the propagator that remains writes no traceparent.
+    propagation.disable();
+    const [node] = await startAll(defineApp({ ...shop, replicate: 'changes', tracer }), 1);
+    await order(node!, true);
+    await expectSpans(OF_CHANGES);
+  });
 
   for (const replicate of ['changes', 'calls'] as const) {
     const paths = replicate === 'changes' ? OF_CHANGES : OF_CALLS;
