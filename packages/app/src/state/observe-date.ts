@@ -2,7 +2,7 @@ import type { ReadSet } from './read-set.js';
 
 /**
  * Runs `work`, and records whether it reads the clock through the global `Date`. The source text of a query does not
- * show that for its helper functions. Call it outside of a time limit, whose interruption skips `finally`.
+ * show that for its helper functions.
  */
 export function observeDate<T>(reads: ReadSet, work: () => T): T {
   const original = Date;
