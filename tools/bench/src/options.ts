@@ -29,6 +29,7 @@ const GOALS_PARTS = [
   'postgres',
   'unused',
   'watches',
+  'sqlite-watches',
   'floors',
   'changes',
   'limits',

@@ -86,6 +86,11 @@ describe('--goals', function () {
     expect(bench('--goals', 'postgres')).to.match(row('app on SQLite, concurrency 64', String.raw`\d+ / -`));
   });
 
+  it('finds no idle runs of watches on SQLite', async () => {
+    const costs = await watchCosts(parseOptions(BRIEFLY) as BenchOptions, 20, 2, 'rooms-sqlite');
+    expect(costs.map(({ idleRuns }) => idleRuns)).to.deep.equal([0, 0]);
+  });
+
   it('measures the delay of watches, and their idle runs', async () => {
     for (const { delay, idleRuns } of await watchCosts(parseOptions(BRIEFLY) as BenchOptions, 20, 2)) {
       expect(delay).to.be.above(0);

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { ends } from '@lolraft/tool-process-kit';
+import { ends, prepareSqlite, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { connect, type DeclaredClient } from 'lolraft';
 import type { ClusterNode } from '../cluster/cluster.js';
 import { BenchError } from '../errors.js';
@@ -14,6 +14,11 @@ import { APPS } from './module-side.js';
 const WATCHES_PER_CLIENT = 1_000;
 /** Each write finds the nodes idle, so that no limit on the rate of a watch counts as its delay. */
 const WRITE_PAUSE_MS = 50;
+/** On SQLite, the last write reruns all watches. Those runs are not idle ones. */
+const SETTLE_MS = 2_000;
+
+/** A module in `apps`. */
+export type RoomsApp = 'rooms' | 'rooms-sqlite';
 
 interface WatchCosts {
   /** Median milliseconds from the call of a command until its watch yields. */
@@ -23,16 +28,25 @@ interface WatchCosts {
 }
 
 /** Watches beside `many` others and then beside `few`, so that the warmer code favors the baseline. */
-export function watchCosts(options: BenchOptions, many: number, few: number): Promise<[WatchCosts, WatchCosts]> {
+export function watchCosts(
+  options: BenchOptions,
+  many: number,
+  few: number,
+  name: RoomsApp = 'rooms',
+): Promise<[WatchCosts, WatchCosts]> {
   return withCleanups(async (defer) => {
-    const module = path.join(APPS, 'rooms.js');
-    const { cluster, addresses } = await startCluster('app', { ...options, module }, defer);
+    const module = path.join(APPS, `${name}.js`);
+    const isSqlite = name === 'rooms-sqlite';
+    if (isSqlite) await prepareSqlite();
+    const startOptions = isSqlite ? { sqlite: SQLITE_BINDING } : {};
+    const { cluster, addresses } = await startCluster('app', { ...options, module, startOptions }, defer);
     const seconds = options.rounds * options.duration;
     const beside = (others: number, warmup: number): Promise<WatchCosts> =>
       withCleanups(async (deferClient) => {
         const watches = await openWatches(addresses, others + 1, deferClient);
         await medianDelay(watches, warmup);
         const delay = await medianDelay(watches, seconds);
+        if (isSqlite) await pause(SETTLE_MS);
         const runs = await Promise.all(cluster.nodes.map((node) => runsPerSecond(node, seconds)));
         return { delay, idleRuns: runs.reduce((a, b) => a + b) };
       });

@@ -6,7 +6,7 @@ import { failureText } from '../errors.js';
 import { etcdVersion } from '../etcd/etcd-cluster.js';
 import { moduleSide } from '../goals/module-side.js';
 import { findPostgres, postgresSide, postgresVersion } from '../goals/postgres.js';
-import { watchCosts } from '../goals/watches.js';
+import { type RoomsApp, watchCosts } from '../goals/watches.js';
 import { compare, type LoadComparison, type Side, targetSide } from '../load/pairs.js';
 import type { BenchOptions, GoalsPart } from '../options.js';
 import { type ComparisonRow as Row, comparisonTables, type Titles } from '../report/comparison.js';
@@ -167,17 +167,20 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
     const results = await compare(sides, { ...options, concurrency: [256], snapshots: 0 }, 'cpu');
     return results.map((result) => ({ titles, what: 'microseconds of CPU, all nodes', ...result }));
   },
-  async watches(options) {
-    const titles = ['a watch', 'beside 10,000 others', 'beside 10'] as const;
-    const [many, few] = await watchCosts(shortened(options), 10_000, 10);
-    return [
-      { titles, what: 'delay in ms', lol: many.delay, other: few.delay, ratios: [many.delay / few.delay] },
-      { titles, what: 'query runs in an idle second', lol: many.idleRuns, other: few.idleRuns, ratios: [] },
-    ];
-  },
+  watches: (options) => watchRows('a watch', options, 10_000, 'rooms'),
+  'sqlite-watches': (options) => watchRows('a watch on SQLite', options, 2_000, 'rooms-sqlite'),
 };
 
-const SQLITE_PARTS: readonly GoalsPart[] = ['sqlite', 'postgres', 'changes'];
+async function watchRows(title: string, options: BenchOptions, others: number, app: RoomsApp): Promise<Row[]> {
+  const titles = [title, `beside ${others.toLocaleString('en-US')} others`, 'beside 10'] as const;
+  const [many, few] = await watchCosts(shortened(options), others, 10, app);
+  return [
+    { titles, what: 'delay in ms', lol: many.delay, other: few.delay, ratios: [many.delay / few.delay] },
+    { titles, what: 'query runs in an idle second', lol: many.idleRuns, other: few.idleRuns, ratios: [] },
+  ];
+}
+
+const SQLITE_PARTS: readonly GoalsPart[] = ['sqlite', 'postgres', 'changes', 'sqlite-watches'];
 
 /** Prints the table of each part when it ends. A part that fails sets the exit code, and the others still run. */
 export async function goals(options: BenchOptions, parts: readonly GoalsPart[]): Promise<void> {
