@@ -64,6 +64,7 @@ describe('a watch on SQLite', function () {
   this.timeout(120_000);
 
   it('runs without a write only if it reads the clock or a random number', async () => {
+    const original = Date;
     await expectRuns(
       TABLE,
       {
@@ -80,6 +81,9 @@ describe('a watch on SQLite', function () {
             .prepare('SELECT 1')
             .allInWorker()
             .then(() => context.now),
+        'Date.now in a helper': () => Date.now(),
+        'new Date in a helper': () => new Date(),
+        'Date in a helper': () => Date(),
         'a failed statement': (db) =>
           db
             .prepare("SELECT json('x' || date('now'))")
@@ -88,8 +92,17 @@ describe('a watch on SQLite', function () {
         'the last row': (db) =>
           db.prepare(`${numbers(30_000)} SELECT iif(i = 30000, CURRENT_DATE, 0) FROM n`).allInWorker(),
       },
-      onBothThreads(['SELECT v FROM t'], ['SELECT date(v) FROM t WHERE rowid = 2'], ['SELECT date(?)', '2020-01-01']),
+      {
+        ...onBothThreads(
+          ['SELECT v FROM t'],
+          ['SELECT date(v) FROM t WHERE rowid = 2'],
+          ['SELECT date(?)', '2020-01-01'],
+        ),
+        'a fixed date': () => expect(new Date(Date.UTC(2020, 0))).to.be.instanceOf(original),
+        'the class of a date': () => expect(new Date(0).constructor).to.equal(Date),
+      },
     );
+    expect([Date, Date.prototype.constructor]).to.have.ordered.members([original, original]);
   });
 
   it('runs without a write if a view reads the clock', () =>

@@ -4,6 +4,7 @@ import { handlePromises, PROMISE_ADVICE } from '../dropped-promises.js';
 import { bugError, callerError, errorMessage, stackFrames, synchronous, versionPending } from '../errors.js';
 import { checkEncoded, checkInput, own } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
+import { observeDate } from '../state/observe-date.js';
 import type { ReadSet } from '../state/read-set.js';
 import type { StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
@@ -183,8 +184,10 @@ export class Runner {
     try {
       const input = decode(call.input);
       const context = queryContext(new Date(now), reads);
+      const start = (): unknown =>
+        this.limited(limited, () => run(transaction.state, checkInput(app.input, name, input), context));
       result = this.#handlePromises(
-        () => this.limited(limited, () => run(transaction.state, checkInput(app.input, name, input), context)),
+        engine === undefined || reads === undefined ? start : () => observeDate(reads, start),
         (error) => {
           // A query that returns a promise may await the others, and its caller then gets their errors.
           if (result instanceof Promise) return;
