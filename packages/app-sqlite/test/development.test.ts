@@ -29,7 +29,8 @@ describe('SQLite in the development mode', function () {
 
   /** Starts a node, runs the statements, and returns the rows of the last as arrays. */
   async function session(schema: string | Migrations, statements: string[], options = {}): Promise<unknown[][]> {
-    const log = (line: string): number => lines.push(line);
+    // Any command can be slow on a busy machine.
+    const log = (line: string): unknown => line.includes('has blocked this node') || lines.push(line);
     await using node = await start({ app: appOf(schema), dev: true, sqlite: BINDING, folder, log, ...options });
     for (const sql of statements.slice(0, -1)) await node.commands.run(sql);
     return (await node.queries.all(statements.at(-1) ?? '')).map((row) => Object.values(row as object) as unknown[]);

@@ -15,6 +15,9 @@ import { runShell } from './support/shell.js';
 const SCHEMA = `
   CREATE TABLE users (id INTEGER PRIMARY KEY, email TEXT UNIQUE, credit INT, avatar BLOB);
   CREATE TABLE orders (id INTEGER PRIMARY KEY, user INT REFERENCES users ON DELETE CASCADE, note TEXT);
+  CREATE VIRTUAL TABLE words USING fts5(word);
+  CREATE VIEW search AS SELECT word FROM words;
+  CREATE TRIGGER add_word INSTEAD OF INSERT ON search BEGIN INSERT INTO words VALUES (new.word); END;
   INSERT INTO users VALUES (7, 'ann', 0, x'0102'), (8, 'bob', 0, NULL);
   INSERT INTO orders VALUES (1, 7, 'it''s' || char(10) || 'tea'), (2, 7, NULL), (3, 8, 'jam');`;
 
@@ -84,6 +87,7 @@ describe('raftctl app sql', function () {
       ['DELETE FROM users', 'pass --write'],
       ['SELECT 1; DELETE FROM users', 'one statement'],
       ['DROP TABLE users', 'migration'],
+      ['PRAGMA table_info(users)', 'pragma_table_info'],
       ['SELECT nothing_ FROM users', 'no such column'],
       ["SELECT * FROM users, '_lol_state'", 'belongs to lol'],
     ] as const)
@@ -119,18 +123,24 @@ describe('raftctl app sql', function () {
     await startNodes(1);
     const raise = 'UPDATE users SET credit = credit + 1;';
     for (const [sql, reason] of [
-      ["UPDATE users SET email = 'same'", 'UNIQUE'],
+      ["UPDATE users SET email = 'same'", 'statement 2: UNIQUE'],
       ['ALTER TABLE users ADD age', 'add a migration'],
       ["UPDATE OR IGNORE '_lol_state' SET rowid = rowid", 'belongs to lol'],
       ['PRAGMA foreign_keys = OFF', 'SQL_REFUSED'],
       ['COMMIT', 'SQL_REFUSED'],
+      [raise.repeat(5_000), 'split -l'],
     ] as const)
       expect(await write(raise + sql), sql)
         .to.include({ code: 1 })
         .and.have.property('err')
         .that.includes(reason);
     expect((await write('UPDATE users SET credit = 9 WHERE 0')).out).to.equal('changed 0 rows');
+    expect((await write("INSERT INTO search VALUES ('tea')")).code).to.equal(0);
+    expect((await read('SELECT * FROM words')).out).to.equal('word\ntea');
+    expect((await read("SELECT name FROM pragma_table_info('search')")).out).to.equal('name\nword');
     const file = cluster.path('raise.sql');
+    writeFileSync(file, "UPDATE users SET email = 'é' || id", 'latin1');
+    expect((await raftctl(['app', 'sql', '--write', '--yes', '--file', file])).err).to.include('not valid UTF-8');
     writeFileSync(file, `\ufeff-- ${'"'.repeat(2_000)}\r\n\r\n${raise}\r\n${raise}\r\n`);
     expect((await raftctl(['app', 'sql', '--write', '--yes', '--file', file])).out).to.equal('changed 4 rows');
     expect((await read('SELECT sum(credit) n FROM users')).out).to.equal('n\n4');

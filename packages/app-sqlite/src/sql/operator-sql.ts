@@ -22,6 +22,8 @@ import { bind, toRow } from './values.js';
 /** @limit Bytes of the rows that one `raftctl app sql` reads. Each value counts as 8 more. */
 const MAX_RESULT_BYTES = 2 * 1024 * 1024;
 const CELL_BYTES = 8;
+/** @limit Words, values and signs in the SQL of one `raftctl app sql`. No time limit interrupts their parsing. */
+const MAX_TOKENS = 40_000;
 
 const operatorApps = new WeakMap<DeclaredApp, DeclaredApp>();
 
@@ -36,11 +38,11 @@ export function operatorApp(app: DeclaredApp): DeclaredApp {
 }
 
 function write(database: Database, { sql, rows: expected }: SqlWrite): SqlCount {
-  refuseOwnTables(sql);
+  checkText(sql);
   const count = { rows: 0, direct: 0 };
-  for (const statement of splitStatements(sql)) {
+  for (const [position, statement] of splitStatements(sql).entries()) {
     const before = digestedRows();
-    const { changes } = database.prepare(statement).run();
+    const changes = changesOf(database, statement, position);
     count.direct += changes;
     // A virtual table has no digest.
     count.rows += Math.max(changes, digestedRows() - before);
@@ -50,9 +52,25 @@ function write(database: Database, { sql, rows: expected }: SqlWrite): SqlCount 
   throw new AppError(ROW_COUNT_DIFFERS, message, { data: count });
 }
 
-/** `checkStatement` finds the usual spellings. SQLite also takes a string for a name in many other places. */
-function refuseOwnTables(sql: string): void {
-  const own = tokenize(sql).find((token) => /^_lol_\w*$/.test(unquote(token)));
+/** The error of a constraint names neither its statement nor, for a foreign key, its table. */
+function changesOf(database: Database, statement: string, position: number): number {
+  try {
+    return database.prepare(statement).run().changes;
+  } catch (error) {
+    if (!(error instanceof AppError) || !error.appCode.startsWith('SQL')) throw error;
+    throw new AppError(error.appCode, `statement ${position + 1}: ${error.message}`, { data: error.data });
+  }
+}
+
+/** The rules that an operator's SQL has beyond those of a statement. */
+function checkText(sql: string): void {
+  const tokens = tokenize(sql, MAX_TOKENS);
+  if (tokens.length > MAX_TOKENS)
+    throw refused('so much SQL', 'split it into parts of a few hundred statements, as with "split -l 300 FILE"');
+  if (['pragma', '.'].includes(tokens[0]?.text ?? ''))
+    throw refused('a PRAGMA or a command of the shell', "select from sqlite_schema or pragma_table_info('NAME')");
+  // `checkStatement` finds the usual spellings. SQLite also takes a string for a name in many other places.
+  const own = tokens.find((token) => /^_lol_\w*$/.test(unquote(token)));
   if (own !== undefined) throw refused(own.text, 'it belongs to lol');
 }
 
@@ -64,7 +82,7 @@ export async function select(
   now: number,
   query: RunningQuery,
 ): Promise<SqlRows> {
-  refuseOwnTables(text);
+  checkText(text);
   if (splitStatements(text).length !== 1) throw refused('this text', 'a read takes one statement');
   const { kind, sql, parameters } = checkStatement(text);
   if (kind === 'schema') throw refused('a change of the schema', 'deploy a migration');

@@ -15,10 +15,12 @@ export function foldCase(name: string): string {
   return name.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
 }
 
-export function tokenize(sql: string): Token[] {
+/** @param limit the rest of the text is not read once there are more tokens. */
+export function tokenize(sql: string, limit = Infinity): Token[] {
   const tokens: Token[] = [];
   for (const { 1: text, index } of sql.matchAll(TOKEN))
-    if (text !== undefined)
+    if (tokens.length > limit) break;
+    else if (text !== undefined)
       tokens.push({
         text: /^[\w\u0080-\uffff]/.test(text) ? foldCase(text) : text,
         start: index,

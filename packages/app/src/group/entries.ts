@@ -96,6 +96,8 @@ export class Entries {
     const trace = this.#deps.machine.latest.tracing && validTrace(request.trace);
     let refusal: Extract<Operation, { type: 'command' }>['refusal'];
     try {
+      if (this.#isPrivate(name) && this.#deps.machine.mode !== 'changes')
+        throw versionPending(`the private input of ${name} waits until the cluster replicates changes`);
       const checked = admit();
       if (checked !== undefined)
         return this.#stamp({ type: 'command', name, version: app.version, key, data, idempotency, trace }, checked);
@@ -157,13 +159,29 @@ export class Entries {
       this.raise.prefer('an idempotency key', { version: KEY_CLOCK_SINCE, waitsForAbsent: false });
     const isNew = meta.mayRaise === true;
     this.raise.require('an idempotency key', { version: DERIVED_IDS_SINCE, waitsForAbsent: !isNew });
-    // The log has a hash of the input, which would confirm a guessed password. It does not have the key itself.
-    const salt = this.#isPrivate(name) ? createHash('sha256').update(`salt ${idempotencyKey}`).digest('hex') : '';
     try {
-      return idempotencyOf(idempotencyKey, name + salt, input, latest.app.idempotency);
+      return this.#hashed(idempotencyKey, name, input);
     } catch (error) {
       throw callerError(error, 'COMMAND_FAILED');
     }
+  }
+
+  /**
+   * The log has a hash of the input, which would confirm a guessed password. So that of a private input is salted with
+   * the key, which the log does not have.
+   */
+  #hashed(key: string, name: string, input: string): Idempotency {
+    const { machine } = this.#deps;
+    const hash = (isSalted: boolean): Idempotency => {
+      const salt = isSalted ? createHash('sha256').update(`salt ${key}`).digest('hex') : '';
+      return idempotencyOf(key, name + salt, input, machine.latest.app.idempotency);
+    };
+    const own = hash(this.#isPrivate(name));
+    const stored = machine.tasks.record('', own.id);
+    if (stored?.kind !== 'result' || stored.call === own.call) return own;
+    // The build that ran the first call may have had other private inputs.
+    const other = hash(!this.#isPrivate(name));
+    return stored.call === other.call || stored.call === other.jsonCall ? other : own;
   }
 
   /** The entry for a client's change of a task. @throws {RaftError} */

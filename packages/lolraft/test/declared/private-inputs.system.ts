@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { defineApp, start } from '../../src/index.js';
-import { failure, testNodes } from '../support/cluster.js';
+import { failure, freeMembers, testNodes } from '../support/cluster.js';
 
 /** Like Valibot, it quotes the value that it refuses. */
 const password = {
@@ -17,7 +18,8 @@ const password = {
 } as const;
 
 const commands = {
-  signUp: (state: { users: number }, _password: unknown) => ++state.users,
+  signUp: (state: { users: number }, text: unknown) =>
+    String(text).startsWith('{') ? JSON.parse(`[secret${text}`) : ++state.users,
   note: (_state: object, _text: string) => undefined,
 };
 const definition = { name: 'users', state: () => ({ users: 0 }), input: { signUp: password }, commands };
@@ -61,8 +63,43 @@ describe('a private input', () => {
     expect(contentsOf(nodes.path('n1')))
       .to.include('public text')
       .and.not.include('secret');
+    expect(await failure(node.commands.signUp('{ is no JSON }', { idempotencyKey: 'd' }))).to.include({
+      appCode: 'COMMAND_FAILED',
+    });
+    expect(nodes.output).to.include('secret');
+    expect(contentsOf(nodes.path('n1'))).not.to.include('secret');
     expect(JSON.stringify(spans)).to.include('signUp').and.not.include('secret');
   });
+
+  it('keeps the result of an idempotency key through its deploy and its rollback', async () => {
+    nodes.members = { n1: 'ws://127.0.0.1:0' };
+    for (const [round, privateInputs] of ([[], ['signUp'], []] as const).entries()) {
+      const app = defineApp({ ...definition, replicate: 'changes', privateInputs });
+      const node = nodes.adopt(await start({ ...nodes.options('n1'), app }));
+      for (let key = 0; key <= round; key++)
+        expect(await node.commands.signUp('a long password', { idempotencyKey: String(key) })).to.equal(key + 1);
+      await nodes.stop('n1');
+    }
+  });
+
+  it('waits while the cluster still logs calls', async () => {
+    const previous = defineApp(definition);
+    const app = defineApp({ ...definition, replicate: 'changes', previous, privateInputs: ['signUp'] });
+    nodes.members = await freeMembers(['n1', 'n2']);
+    const [n1] = await Promise.all(
+      ['n1', 'n2'].map(async (id) => nodes.adopt(await start({ ...nodes.options(id), app: previous }))),
+    );
+    await n1!.commands.note('public text');
+    await nodes.stop('n1');
+    const node = nodes.adopt(await start({ ...nodes.options('n1'), app }));
+    // A node that has just started is refused as a successor.
+    await until(() => node.client.transferLeadership(node.raft.id).then(Boolean, () => false), 'n1 leads');
+    expect(await failure(node.commands.signUp('secret-too-early', { timeout: 3_000 }))).to.have.property('code');
+    await nodes.stop('n2');
+    nodes.adopt(await start({ ...nodes.options('n2'), app }));
+    expect(await node.commands.signUp('secret-in-time', { timeout: 60_000 })).to.equal(1);
+    expect(contentsOf(nodes.path('n1'))).not.to.include('secret');
+  }).timeout(120_000);
 
   it('needs a log of changes, and the name of a command', () => {
     expect(() => defineApp({ ...definition, privateInputs: ['signUp'] })).to.throw("needs replicate: 'changes'");

@@ -22,6 +22,8 @@ import { valueToJson } from '../../json-values.js';
 import { type PointFlags, targetOf } from '../../point-options.js';
 import { type PointOptions, readPoint } from './archive-point.js';
 
+const KEEP_TASKS = '. To begin a cluster with this file and those, use "raftctl init --tasks-from"';
+
 interface Flags extends PointFlags {
   readonly from?: string;
   readonly sqlite?: string;
@@ -99,7 +101,7 @@ async function write(
     }
   }).finally(() => onProgress(undefined));
   call.show(
-    () => `${file}: index ${index}${tasks === 0 ? '' : `; timers and effects that it lacks: ${tasks}`}`,
+    () => `${file}: index ${index}${tasks === 0 ? '' : `; timers and effects that it lacks: ${tasks}${KEEP_TASKS}`}`,
     () => ({ file, index, omittedTasks: tasks }),
   );
   for (const text of differences) warn(`${text}. If the nodes had another binding of SQLite, name it with --sqlite`);

@@ -1,9 +1,10 @@
+import { isUtf8 } from 'node:buffer';
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { ROW_COUNT_DIFFERS, type SqlCount, type SqlRows } from '@lolraft/app/internal';
 import { commandProcess, decodeText, EXIT, table } from '@lolraft/cli';
 import { withFileError } from '@lolraft/cli/backup';
-import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import type { Call } from '../../command.js';
 import { valueToJson } from '../../json-values.js';
 import type { RemoteApp } from './remote-app.js';
@@ -24,14 +25,21 @@ export async function sql(app: RemoteApp, call: Call<Flags>, argument: string | 
 
 async function readText(argument: string | undefined, file: string | undefined): Promise<string> {
   if (file !== undefined && argument === undefined)
-    return decodeText(await withFileError(`${file} cannot be read`, readFile(file)));
+    return textOf(await withFileError(`${file} cannot be read`, readFile(file)));
   if (file !== undefined || argument === undefined)
     throw new InvalidArgumentError('give the SQL either as one argument in quotes, or by --file');
-  return argument === '-' ? decodeText(await buffer(commandProcess().stdin)) : argument;
+  return argument === '-' ? textOf(await buffer(commandProcess().stdin)) : argument;
+}
+
+/** A decoder replaces the bytes of another encoding, and the SQL would store those replacements. */
+function textOf(bytes: Uint8Array): string {
+  const text = decodeText(bytes);
+  if (!text.includes('\ufffd') || isUtf8(bytes)) return text;
+  throw new InvalidArgumentError('the SQL is not valid UTF-8: convert it, as with "iconv -f latin1 -t utf8"');
 }
 
 async function read(app: RemoteApp, call: Call, text: string): Promise<number> {
-  const { columns, rows } = await app.readSql(text);
+  const { columns, rows } = await app.readSql(text).catch(throwWithoutEffect);
   call.show(
     () => table([columns, ...rows.map((row) => row.map(cellOf))]),
     () => ({ columns, rows: valueToJson(rows) }),
@@ -46,15 +54,14 @@ function cellOf(value: SqlRows['rows'][number][number]): string {
 }
 
 async function write(app: RemoteApp, call: Call<Flags>, text: string): Promise<number> {
-  let count = await app.writeSql({ sql: text }).catch(countIn);
-  if (count.rows > 0) {
-    if (!call.json) call.terminal.note(`this would change ${rowsText(count)}`);
-    if (call.options.yes !== true && !(await call.confirm('commit it? [y/N] ', '--yes'))) {
-      call.terminal.note('raftctl: nothing was changed');
-      return EXIT.failed;
-    }
-    count = await app.writeSql({ sql: text, rows: count.rows });
+  const expected = await app.writeSql({ sql: text }).catch(countIn);
+  if (!call.json) call.terminal.note(`this would change ${rowsText(expected)}`);
+  // A count of 0 is no reason to stop: it lacks what triggers write to a virtual table.
+  if (call.options.yes !== true && !(await call.confirm('commit it? [y/N] ', '--yes'))) {
+    call.terminal.note('raftctl: nothing was changed');
+    return EXIT.failed;
   }
+  const count = await app.writeSql({ sql: text, rows: expected.rows });
   call.show(
     () => `changed ${rowsText(count)}`,
     () => count,
@@ -64,7 +71,14 @@ async function write(app: RemoteApp, call: Call<Flags>, text: string): Promise<n
 
 function countIn(error: unknown): SqlCount {
   if (error instanceof AppError && error.appCode === ROW_COUNT_DIFFERS) return error.data as SqlCount;
-  throw error;
+  return throwWithoutEffect(error);
+}
+
+/** Neither a read nor a count changes anything, but the leader may still be running it. */
+function throwWithoutEffect(error: unknown): never {
+  if (!(error instanceof RaftError) || error.outcome !== 'unknown') throw error;
+  const message = `${error.message}. Nothing was changed, but the leader may still run this or an earlier statement`;
+  throw new RaftError(error.code, message, { cause: error });
 }
 
 function rowsText({ rows, direct }: SqlCount): string {

@@ -1,5 +1,10 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
 import { expect } from 'chai';
-import { before, describe, it } from 'mocha';
+import { after, before, describe, it } from 'mocha';
 import { Registry as OldRegistry } from 'prom-client';
 import { CountedMetrics } from '../src/counted-metrics.js';
 import { ALL_METRICS } from '../src/index.js';
@@ -7,15 +12,18 @@ import { PrometheusMetrics } from '../src/prometheus/index.js';
 import { Cluster, payload } from './support/cluster.js';
 
 describe('a registry of @prometheus-io/client', () => {
+  let folder = '';
+  // It declares Node 22 as its minimum, so as a dependency it would give a warning at each install on Node 20.
   before(function () {
-    if (Number.parseInt(process.versions.node, 10) >= 22) return;
-    console.log('      skipped: @prometheus-io/client needs Node 22');
-    this.skip();
+    this.timeout(300_000);
+    folder = mkdtempSync(path.join(tmpdir(), 'lolraft-'));
+    execFileSync('npm', ['install', '--prefix', folder, '--no-audit', '@prometheus-io/client@0.16.1']);
   });
+  after(() => rmSync(folder, { recursive: true, force: true }));
 
   for (const format of ['PROMETHEUS_CONTENT_TYPE', 'OPENMETRICS_CONTENT_TYPE'] as const)
     it(`has the text of prom-client until the metrics are detached, with ${format}`, async () => {
-      const { Counter, Registry } = await import('@prometheus-io/client');
+      const { Counter, Registry } = createRequire(path.join(folder, 'index.js'))('@prometheus-io/client');
       await using cluster = await Cluster.start({ size: 1 });
       const { host } = await cluster.leader();
       using counted = new CountedMetrics(host);
