@@ -62,7 +62,8 @@ describe('raftctl app sql', function () {
       progress: () => undefined,
       ask: async () => (await reply?.()) ?? '',
     };
-    const flags = ['--endpoints', Object.values(cluster.members).join(), '--timeout', '60s'];
+    const timeout = args.includes('--timeout') ? [] : ['--timeout', '60s'];
+    const flags = ['--endpoints', Object.values(cluster.members).join(), ...timeout];
     const code = await run([...args, ...flags], { terminal, connect: connectionOf });
     return { code, out: out.join('\n'), err: err.join('\n') };
   }
@@ -96,6 +97,21 @@ describe('raftctl app sql', function () {
         .and.have.property('err')
         .that.includes(reason);
     expect((await read('SELECT count(*) n FROM users')).out).to.equal('n\n3');
+  });
+
+  it('cancels an endless read at its timeout', async () => {
+    const [node] = await startNodes(1);
+    await node!.commands.signUp('cy');
+    const endless = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n';
+    // Two reads that still ran would leave no room for a third.
+    for (const { code, err } of await Promise.all([1, 2].map(() => read(endless, '--timeout', '5s'))))
+      expect([code, /deadline|timeout/.test(err), err.includes('may have been applied')], err).to.deep.equal([
+        1,
+        true,
+        false,
+      ]);
+    expect((await read('SELECT count(*) n FROM users')).out).to.equal('n\n3');
+    await until(() => !process.getActiveResourcesInfo().includes('ProcessWrap'), 'all child processes have ended');
   });
 
   it('shows the count, holds no transaction while it asks, and commits one entry on all nodes', async () => {

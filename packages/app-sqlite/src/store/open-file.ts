@@ -8,6 +8,8 @@ import { bytesOf, FreePages } from './free-pages.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
 import { WAL_LIMITS, WalBound } from './wal-bound.js';
+import type { WorkerRead } from '../sql/app-database.js';
+import { readsInProcess } from './process-reads.js';
 import { WorkerReads } from './worker-reads.js';
 
 /** Milliseconds between two checks of the files. A large WAL is emptied if no transaction has begun in between. */
@@ -19,6 +21,7 @@ export const OPEN_RETRY_INTERVAL = 200;
 export class OpenFile {
   readonly connection: Connection;
   readonly reads: WorkerReads;
+  readonly readInProcess: WorkerRead;
   /** A file that may be damaged gets no optional writes. */
   hasFailed = false;
   readonly #module: string;
@@ -82,6 +85,7 @@ export class OpenFile {
     });
     const { ino } = statSync(file);
     this.#checkTimer = setInterval(() => void this.#check(ino).catch(failed), checkInterval).unref();
+    this.readInProcess = readsInProcess(module, file);
     this.reads = new WorkerReads(module, file, {
       pause: () => this.#wal.readPause,
       writes: () => this.#writes,

@@ -85,6 +85,14 @@ export function threadProgram(): string {
   }
 }
 
+/** An `AppError` if the statement is at fault. */
+export function errorOfResponse(response: ThreadError): Error {
+  if (response.appCode !== undefined) return new AppError(response.appCode, response.message);
+  if (response.refused !== undefined) return refused(response.refused, response.message);
+  const error = Object.assign(new Error(response.message), response);
+  return asAppError(error) ?? error;
+}
+
 /** A worker thread that runs statements on the database. After a failure, the next statement gets a new worker. */
 export class Thread {
   readonly #data: ThreadData;
@@ -137,11 +145,8 @@ export class Thread {
       this.hasMore = response.hasMore === true;
       return response.rows;
     }
-    if (response.appCode !== undefined) throw new AppError(response.appCode, response.message);
-    if (response.refused !== undefined) throw refused(response.refused, response.message);
-    const error = Object.assign(new Error(response.message), response);
-    const appError = asAppError(error);
-    if (appError !== undefined) throw appError;
+    const error = errorOfResponse(response);
+    if (error instanceof AppError) throw error;
     // A worker remembers a module that it could not load.
     this.#worker = undefined;
     await worker.terminate();

@@ -148,16 +148,10 @@ async function report(replica: Replica, timeLeft: () => number): Promise<GroupRe
   return { report: { ...replica.report(), ...own }, tables };
 }
 
-/** It has the time limit of the app's own statements in the worker thread. */
 async function select({ machine }: Replica, sql: string, timeLeft: () => number): Promise<string> {
-  const { engine, usesEngine, runner } = machine;
+  const { engine, usesEngine } = machine;
   if (engine === undefined || !usesEngine) throw new UnavailableError('the app has no database yet', 'not_applied');
   const query = new PendingQuery(SQL_COMMAND, timeLeft);
-  const limited = { kind: 'query', name: SQL_COMMAND, input: sql } as const;
-  query.limits = {
-    ofThread: () => runner.limits?.limitThread(limited, (error) => query.abort(error)),
-    ofCallbacks: () => undefined,
-  };
   return encode(await query.settleWith(engine.select(sql, Date.now(), query)), () => 'the result');
 }
 

@@ -156,7 +156,7 @@ export interface Engine {
   applyMigrations(recorded: string): void;
   /** The size of each table of the app. It does not block this thread if the database is in a file. */
   countRows(query: RunningQuery): Promise<[table: string, rows: number][]>;
-  /** Runs an operator's SELECT like `countRows`. `now` is in milliseconds since 1970. @throws {RaftError} */
+  /** Runs an operator's SELECT until `query` has no time left. `now` is milliseconds since 1970. @throws {RaftError} */
   select(sql: string, now: number, query: RunningQuery): Promise<SqlRows>;
   /** A stable view, as lines of a snapshot: JSON arrays of `DATABASE`, the name of a table or null, and rows. */
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource;

@@ -57,9 +57,8 @@ Examples:
 `;
 
 const SQL_HELP = `
-It needs an app in SQLite, and nodes with the option allowSql. Without --write, it runs one SELECT in the leader's
-worker thread. The table cuts long values; --json has them whole. A running SELECT cannot be cancelled, and one that
-outlasts timeLimits.worker ends the leader's process: try a large join on a file of "raftctl app export" first.
+It needs an app in SQLite, and nodes with the option allowSql. Without --write, it runs one SELECT at the leader, until
+--timeout or Ctrl-C. The table cuts long values; --json has them whole.
 
 With --write, which needs replicate: 'changes', it shows how many rows would change, and asks. It then commits all
 statements as one command, unless that number has changed. "raftctl app log" lists it under the name "(sql)".

@@ -78,9 +78,7 @@ export class RemoteApp implements AsyncDisposable {
   /** @throws {RaftError} */
   async readSql(sql: string): Promise<SqlRows> {
     const { client, connection } = this.#sqlCall();
-    // A statement that has ended one node's process must not go to the next.
-    const options = { leader: true, idempotent: false };
-    return decode(await inspect(client, 'Select', { group: connection.group, sql }, options)) as SqlRows;
+    return decode(await inspect(client, 'Select', { group: connection.group, sql }, LEADER)) as SqlRows;
   }
 
   /** The client's session applies it once, however often it is sent. @throws {RaftError} */

@@ -74,10 +74,10 @@ function countIn(error: unknown): SqlCount {
   return throwWithoutEffect(error);
 }
 
-/** Neither a read nor a count changes anything, but the leader may still be running it. */
+/** Neither a read nor a count changes anything. */
 function throwWithoutEffect(error: unknown): never {
   if (!(error instanceof RaftError) || error.outcome !== 'unknown') throw error;
-  const message = `${error.message}. Nothing was changed, but the leader may still run this or an earlier statement`;
+  const message = `${error.message}. Nothing was changed`;
   throw new RaftError(error.code, message, { cause: error });
 }
 

@@ -1,0 +1,61 @@
+// An operator's SELECT runs in a worker thread of a child process. No binding can interrupt a statement, so only the
+// end of a process can stop a careless join. It also keeps no query of the app from the node's own worker thread.
+import { spawn } from 'node:child_process';
+import { DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
+import { errorMessage } from '@lolraft/raft-core/internal';
+import type { WorkerRead } from '../sql/app-database.js';
+import { errorOfResponse, type Request, type ThreadData, threadProgram, type ThreadResponse } from './thread.js';
+
+/** @limit Reads of `raftctl app sql` that run at a time on a node. A further one is retried by its client. */
+const MAX_PROCESSES = 2;
+/** Milliseconds between two checks whether the caller still waits. */
+const POLL_INTERVAL = 50;
+
+/** The child's main thread only passes messages on, so it notices the end of its parent during any statement. */
+const RELAY = `
+  const { Worker } = require('node:worker_threads');
+  const worker = new Worker(process.argv[1], { workerData: JSON.parse(process.argv[2]), execArgv: ['--no-warnings'] });
+  worker.on('message', (response) => process.send(response));
+  process.on('message', (request) => worker.postMessage(request));
+  process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));`;
+
+let processes = 0;
+
+/** Each read starts a process, and ends it once it has all rows or its query has no time left. */
+export function readsInProcess(module: string, file: string): WorkerRead {
+  return (sql, values, now, query, _call, shape = (row) => row) =>
+    new Promise((resolve, reject) => {
+      if (processes >= MAX_PROCESSES) throw new OverloadedError(`${MAX_PROCESSES} reads of operators run already`);
+      const data = JSON.stringify({ module, file, access: 'read' } satisfies ThreadData);
+      const child = spawn(process.execPath, ['--input-type=commonjs', '--eval', RELAY, threadProgram(), data], {
+        stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+        serialization: 'advanced',
+      });
+      processes++;
+      const end = (error?: Error): void => {
+        if (error !== undefined) reject(error);
+        child.kill('SIGKILL');
+      };
+      const fail = (cause: unknown): void =>
+        end(new UnavailableError(`this node cannot read its database: ${errorMessage(cause)}`, 'unknown'));
+      const poll = setInterval(() => {
+        if (query.timeLeft() <= 0)
+          end(new DeadlineExceededError('not_applied', 'the read was cancelled at its timeout'));
+      }, POLL_INTERVAL);
+      child.on('error', fail).on('close', (code, signal) => {
+        processes--;
+        clearInterval(poll);
+        fail(`its child process has ended with ${signal ?? code}`);
+      });
+      const rows: unknown[] = [];
+      child.on('message', (response: ThreadResponse) => {
+        if (!('rows' in response)) return end(errorOfResponse(response));
+        for (const row of response.rows) rows.push(shape(row));
+        if (response.hasMore === true) return void child.send({ page: 'next' } satisfies Request);
+        resolve(rows);
+        end();
+      });
+      // A process that could not be started has no channel, and reports its error.
+      if (child.connected) child.send({ sql, values, now, inPages: true } satisfies Request);
+    });
+}
