@@ -49,11 +49,16 @@ export function readsInProcess(module: string, file: string): WorkerRead {
       });
       const rows: unknown[] = [];
       child.on('message', (response: ThreadResponse) => {
-        if (!('rows' in response)) return end(errorOfResponse(response));
+        if (!('rows' in response)) {
+          end(errorOfResponse(response));
+          return;
+        }
         for (const row of response.rows) rows.push(shape(row));
-        if (response.hasMore === true) return void child.send({ page: 'next' } satisfies Request);
-        resolve(rows);
-        end();
+        if (response.hasMore === true) child.send({ page: 'next' } satisfies Request);
+        else {
+          resolve(rows);
+          end();
+        }
       });
       // A process that could not be started has no channel, and reports its error.
       if (child.connected) child.send({ sql, values, now, inPages: true } satisfies Request);

@@ -150,7 +150,7 @@ export class Entries {
 
   #idempotency({ idempotencyKey, name }: Request, input: string): Idempotency | undefined {
     if (idempotencyKey === undefined) return undefined;
-    const { meta, latest } = this.#deps.machine;
+    const { meta } = this.#deps.machine;
     // A leader that has not applied its log yet cannot tell a new cluster from one that must keep its rollback.
     if (meta.manifest === undefined && this.raise.lacks(KEY_CLOCK_SINCE))
       throw versionPending('an idempotency key waits for the first entry of the app', { retryable: true });

@@ -124,8 +124,9 @@ export class Replicas {
     this.#opening.delete(folder);
     opening?.instance
       .then((late) => this.#closeInstance(opening.id, late))
-      .finally(() => cleanUp?.())
-      .catch((err: unknown) => this.#log.error({ group: opening.id, err }, 'the function app failed'));
+      .catch((err: unknown) => this.#log.error({ group: opening.id, err }, 'the function app failed'))
+      .then(cleanUp)
+      .catch((err: unknown) => this.#log.error({ group: opening.id, err }, 'the folder of the group is not deleted'));
   }
 
   async #run(

@@ -546,7 +546,7 @@ export class RaftHost {
     return this.#groups.list();
   }
 
-  /** @internal What clients use of their limits: the connections of this host, and the sessions of its fullest group. */
+  /** @internal The use of two limits: the connections of this host's clients, and the sessions of its fullest group. */
   clientUsage(): { readonly name: 'connections' | 'sessions'; readonly used: number; readonly limit: number }[] {
     const connections = this.#transport.clientConnections?.();
     let sessions: RaftGroup['sessionUsage'] = { used: 0, limit: 1 };
