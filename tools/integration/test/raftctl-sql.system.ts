@@ -99,6 +99,22 @@ describe('raftctl app sql', function () {
     expect((await read('SELECT count(*) n FROM users')).out).to.equal('n\n3');
   });
 
+  it('works under node --watch, and runs no preloaded module of the app', async () => {
+    const { env } = process;
+    // With this variable, Node's threads and children report their imports by messages.
+    env['WATCH_REPORT_DEPENDENCIES'] = '1';
+    const options = env['NODE_OPTIONS'] ?? '';
+    try {
+      const [node] = await startNodes(1);
+      await node!.commands.signUp('cy');
+      env['NODE_OPTIONS'] = `--require ${cluster.path('missing.cjs')}`;
+      expect(await read('SELECT count(*) n FROM users')).to.include({ out: 'n\n3' });
+    } finally {
+      delete env['WATCH_REPORT_DEPENDENCIES'];
+      env['NODE_OPTIONS'] = options;
+    }
+  });
+
   it('cancels an endless read at its timeout', async () => {
     const [node] = await startNodes(1);
     await node!.commands.signUp('cy');

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { WorkerRead } from '../sql/app-database.js';
-import { errorOfResponse, type Request, type ThreadData, threadProgram, type ThreadResponse } from './thread.js';
+import { errorOfResponse, isResponse, type Request, type ThreadData, threadProgram } from './thread.js';
 
 /** @limit Reads of `raftctl app sql` that run at a time on a node. A further one is retried by its client. */
 const MAX_PROCESSES = 2;
@@ -30,6 +30,8 @@ export function readsInProcess(module: string, file: string): WorkerRead {
       const child = spawn(process.execPath, ['--input-type=commonjs', '--eval', RELAY, threadProgram(), data], {
         stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
         serialization: 'advanced',
+        // A preloaded module of the app may listen on a port. Yarn's Plug'n'Play needs its own to find any module.
+        env: process.versions['pnp'] === undefined ? { ...process.env, NODE_OPTIONS: '' } : process.env,
       });
       processes++;
       const end = (error?: Error): void => {
@@ -48,7 +50,8 @@ export function readsInProcess(module: string, file: string): WorkerRead {
         fail(`its child process has ended with ${signal ?? code}`);
       });
       const rows: unknown[] = [];
-      child.on('message', (response: ThreadResponse) => {
+      child.on('message', (response: unknown) => {
+        if (!isResponse(response)) return;
         if (!('rows' in response)) {
           end(errorOfResponse(response));
           return;

@@ -1,8 +1,8 @@
-import { once } from 'node:events';
+import { on } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import { AppError, InternalError, InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { SqlValue } from '../database.js';
 import { ownFolder, programFolder, resolveInstalled } from '../installed.js';
@@ -85,6 +85,16 @@ export function threadProgram(): string {
   }
 }
 
+/** Other code in a thread can send messages too, as Node does with `--watch`. */
+export function isResponse(message: unknown): message is ThreadResponse {
+  return typeof message === 'object' && message !== null && ('rows' in message || 'refused' in message);
+}
+
+async function nextResponse(worker: Worker): Promise<ThreadResponse> {
+  for await (const [message] of on(worker, 'message')) if (isResponse(message)) return message;
+  throw new InternalError('the events of a worker thread have ended');
+}
+
 /** An `AppError` if the statement is at fault. */
 export function errorOfResponse(response: ThreadError): Error {
   if (response.appCode !== undefined) return new AppError(response.appCode, response.message);
@@ -138,7 +148,7 @@ export class Thread {
     this.hasMore = false;
     worker.postMessage(request);
     worker.ref();
-    const [response] = (await once(worker, 'message')) as [ThreadResponse];
+    const response = await nextResponse(worker);
     worker.unref();
     this.isTimed = response.isTimed === true;
     if ('rows' in response) {

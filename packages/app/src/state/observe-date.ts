@@ -20,16 +20,18 @@ export function observeDate<T>(reads: ReadSet, work: () => T): T {
       return Reflect.get(target, name);
     },
   });
+  // Fake timers replace the global, but not this.
+  const { constructor } = original.prototype;
   // A program may have frozen the globals.
-  if (!setDate(observed)) reads.now();
+  if (!setDate(observed, observed)) reads.now();
   try {
     return work();
   } finally {
-    setDate(original);
+    setDate(original, constructor);
   }
 }
 
 /** Keeps `date.constructor === Date` true. */
-function setDate(value: DateConstructor): boolean {
-  return Reflect.set(value.prototype, 'constructor', value) && Reflect.set(globalThis, 'Date', value);
+function setDate(value: DateConstructor, constructor: unknown): boolean {
+  return Reflect.set(value.prototype, 'constructor', constructor) && Reflect.set(globalThis, 'Date', value);
 }

@@ -77,7 +77,7 @@ function countIn(error: unknown): SqlCount {
 /** Neither a read nor a count changes anything. */
 function throwWithoutEffect(error: unknown): never {
   if (!(error instanceof RaftError) || error.outcome !== 'unknown') throw error;
-  const message = `${error.message}. Nothing was changed`;
+  const message = `${error.message}. Nothing was changed. A slow statement may need a longer --timeout`;
   throw new RaftError(error.code, message, { cause: error });
 }
 
