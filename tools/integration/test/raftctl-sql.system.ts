@@ -115,9 +115,10 @@ describe('raftctl app sql', function () {
     }
   });
 
-  it('cancels an endless read at its timeout', async () => {
-    const [node] = await startNodes(1);
-    await node!.commands.signUp('cy');
+  it('cancels an endless read at its timeout, and for an erasure', async () => {
+    await startNodes(1);
+    // An erasure would wait for the open session of the node's own client.
+    await raftctl(['app', 'command', 'signUp', '"cy"']);
     const endless = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n';
     // Two reads that still ran would leave no room for a third.
     for (const { code, err } of await Promise.all([1, 2].map(() => read(endless, '--timeout', '5s'))))
@@ -128,6 +129,12 @@ describe('raftctl app sql', function () {
       ]);
     expect((await read('SELECT count(*) n FROM users')).out).to.equal('n\n3');
     await until(() => !process.getActiveResourcesInfo().includes('ProcessWrap'), 'all child processes have ended');
+
+    const reading = read(endless);
+    await until(() => process.getActiveResourcesInfo().includes('ProcessWrap'), 'the read runs');
+    const erased = await raftctl(['compact']);
+    expect(erased.code, erased.err).to.equal(0);
+    expect((await reading).err).to.include('has cancelled the read');
   });
 
   it('shows the count, holds no transaction while it asks, and commits one entry on all nodes', async () => {

@@ -38,7 +38,11 @@ export function loadBinding(name: unknown): Binding {
       build: `${module === 'node:sqlite' ? module : 'better-sqlite3'}, SQLite ${version}, options ${hash}`,
     };
   } catch (error) {
-    throw new InvalidArgumentError(`${name} cannot be used (${errorMessage(error).split('\n')[0] ?? ''}): ${ADVICE}`);
+    // The error for a binding of another version of Node has several lines. Lists of searched paths are left out.
+    const cause = errorMessage(error)
+      .replace(/\n(Require stack:| → ).*/s, '')
+      .replaceAll('\n', ' ');
+    throw new InvalidArgumentError(`${name} cannot be used (${cause}): ${ADVICE}`);
   } finally {
     connection?.close();
   }

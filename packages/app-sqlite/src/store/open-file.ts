@@ -8,8 +8,7 @@ import { bytesOf, FreePages } from './free-pages.js';
 import { Thread } from './thread.js';
 import { View } from './view.js';
 import { WAL_LIMITS, WalBound } from './wal-bound.js';
-import type { WorkerRead } from '../sql/app-database.js';
-import { readsInProcess } from './process-reads.js';
+import { ProcessReads } from './process-reads.js';
 import { WorkerReads } from './worker-reads.js';
 
 /** Milliseconds between two checks of the files. A large WAL is emptied if no transaction has begun in between. */
@@ -21,7 +20,7 @@ export const OPEN_RETRY_INTERVAL = 200;
 export class OpenFile {
   readonly connection: Connection;
   readonly reads: WorkerReads;
-  readonly readInProcess: WorkerRead;
+  readonly processReads: ProcessReads;
   /** A file that may be damaged gets no optional writes. */
   hasFailed = false;
   readonly #module: string;
@@ -67,7 +66,7 @@ export class OpenFile {
       copyPages: () =>
         this.#retryOpen(() => this.#copier.run({ sql: 'PRAGMA wal_checkpoint(PASSIVE)', values: [], now: 0 })),
       truncate: () => void this.#withoutWaiting(() => this.connection.exec('PRAGMA wal_checkpoint(TRUNCATE)')),
-      readEnded: () => this.reads.idle,
+      readEnded: () => Promise.all([this.reads.idle, this.processReads.cancelAll()]),
       failed: (error) => {
         // Closing copies the WAL too, so a copy that could not begin is no longer needed.
         if (!this.#isClosed || !isOpenError(error)) failed(error);
@@ -85,7 +84,7 @@ export class OpenFile {
     });
     const { ino } = statSync(file);
     this.#checkTimer = setInterval(() => void this.#check(ino).catch(failed), checkInterval).unref();
-    this.readInProcess = readsInProcess(module, file);
+    this.processReads = new ProcessReads(module, file);
     this.reads = new WorkerReads(module, file, {
       pause: () => this.#wal.readPause,
       writes: () => this.#writes,
@@ -111,7 +110,7 @@ export class OpenFile {
 
   /** Resolves when the views and the running query no longer read the file. */
   async endReads(): Promise<void> {
-    await Promise.all([this.#wal.endViews(), this.reads.idle]);
+    await Promise.all([this.#wal.endViews(), this.reads.idle, this.processReads.cancelAll()]);
   }
 
   /** Begins a transaction, unless another program holds the write lock. It never waits. */
@@ -239,7 +238,7 @@ export class OpenFile {
     this.#isClosed = true;
     clearInterval(this.#checkTimer);
     for (const view of this.#views) view.release();
-    await Promise.all([this.#wal.copying, this.#syncing, this.reads.close()]);
+    await Promise.all([this.#wal.copying, this.#syncing, this.reads.close(), this.processReads.cancelAll()]);
     await this.#copier.close();
     this.connection.close();
   }

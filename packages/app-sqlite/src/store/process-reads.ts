@@ -1,7 +1,7 @@
 // An operator's SELECT runs in a worker thread of a child process. No binding can interrupt a statement, so only the
 // end of a process can stop a careless join. It also keeps no query of the app from the node's own worker thread.
 import { spawn } from 'node:child_process';
-import { DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
+import { AppError, DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { WorkerRead } from '../sql/app-database.js';
 import { errorOfResponse, isResponse, type Request, type ThreadData, threadProgram } from './thread.js';
@@ -19,25 +19,43 @@ const RELAY = `
   process.on('message', (request) => worker.postMessage(request));
   process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));`;
 
-let processes = 0;
+/** The reads of operators on one database. */
+export class ProcessReads {
+  readonly #data: string;
+  /** For each process: a function that ends it, and resolves once it has released the database. */
+  readonly #running = new Set<(error: Error) => Promise<void>>();
 
-/** Each read starts a process, and ends it once it has all rows or its query has no time left. */
-export function readsInProcess(module: string, file: string): WorkerRead {
-  return (sql, values, now, query, _call, shape = (row) => row) =>
+  constructor(module: string, file: string) {
+    this.#data = JSON.stringify({ module, file, access: 'read' } satisfies ThreadData);
+  }
+
+  /** For work that needs the database without readers. Its error is final, so that no retry blocks that work again. */
+  async cancelAll(): Promise<void> {
+    const message = 'the node has cancelled the read to empty its WAL or to close its database: repeat it later';
+    await Promise.all([...this.#running].map((cancel) => cancel(new AppError('SQL_REFUSED', message))));
+  }
+
+  /** Starts a process, and ends it once it has given all rows or the query has no time left. */
+  readonly add: WorkerRead = (sql, values, now, query, _call, shape = (row) => row) =>
     new Promise((resolve, reject) => {
-      if (processes >= MAX_PROCESSES) throw new OverloadedError(`${MAX_PROCESSES} reads of operators run already`);
-      const data = JSON.stringify({ module, file, access: 'read' } satisfies ThreadData);
-      const child = spawn(process.execPath, ['--input-type=commonjs', '--eval', RELAY, threadProgram(), data], {
+      if (this.#running.size >= MAX_PROCESSES)
+        throw new OverloadedError(`${MAX_PROCESSES} reads of operators run already`);
+      const child = spawn(process.execPath, ['--input-type=commonjs', '--eval', RELAY, threadProgram(), this.#data], {
         stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
         serialization: 'advanced',
         // A preloaded module of the app may listen on a port. Yarn's Plug'n'Play needs its own to find any module.
         env: process.versions['pnp'] === undefined ? { ...process.env, NODE_OPTIONS: '' } : process.env,
       });
-      processes++;
       const end = (error?: Error): void => {
         if (error !== undefined) reject(error);
         child.kill('SIGKILL');
       };
+      const cancel = (error: Error): Promise<void> =>
+        new Promise((ended) => {
+          child.once('close', () => ended());
+          end(error);
+        });
+      this.#running.add(cancel);
       const fail = (cause: unknown): void =>
         end(new UnavailableError(`this node cannot read its database: ${errorMessage(cause)}`, 'unknown'));
       const poll = setInterval(() => {
@@ -45,7 +63,7 @@ export function readsInProcess(module: string, file: string): WorkerRead {
           end(new DeadlineExceededError('not_applied', 'the read was cancelled at its timeout'));
       }, POLL_INTERVAL);
       child.on('error', fail).on('close', (code, signal) => {
-        processes--;
+        this.#running.delete(cancel);
         clearInterval(poll);
         fail(`its child process has ended with ${signal ?? code}`);
       });

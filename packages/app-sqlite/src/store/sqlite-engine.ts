@@ -422,7 +422,7 @@ export class SqliteEngine implements Engine {
   async select(sql: string, now: number, query: RunningQuery): Promise<SqlRows> {
     const { file, writer } = this.#store;
     invariant(file !== undefined, 'only a test cluster has no file, and it allows no SQL of operators');
-    return await select(writer.connection, file.readInProcess, sql, now, query);
+    return await select(writer.connection, file.processReads.add, sql, now, query);
   }
 
   view(purpose: 'snapshot' | 'comparison'): SnapshotSource {

@@ -24,7 +24,7 @@ interface WalBoundDeps {
   copyPages(): Promise<unknown[][]>;
   /** Empties the file, unless a lock is held. */
   truncate(): void;
-  /** Resolves when the running query of `allInWorker` has ended. */
+  /** Cancels the reads of operators. Resolves when those and the running query of `allInWorker` have ended. */
   readEnded(): Promise<unknown> | undefined;
   failed(error: unknown): void;
   log(line: string): void;

@@ -145,11 +145,12 @@ export class WorkingState implements Target, Commands {
       return changes === undefined ? this.state : storeChanges(this.state, changes);
     };
     const outcome = this.#runner.command({ app, commands, name, input, info, engine: this.database, commit }, this);
-    // Other code has written this message, and may quote the input in it, as `JSON.parse` does.
-    if (outcome instanceof AppError && outcome.appCode === 'COMMAND_FAILED' && this.#code.privateInputs.has(name))
+    // The app has not written this message, which may quote the input, as that of `JSON.parse` does.
+    if (outcome instanceof AppError && isUnexpected(outcome) && this.#code.privateInputs.has(name))
       return bugError(
         outcome.appCode,
         `${name} has failed. Its input is private, so read the leader's log for the cause`,
+        { data: outcome.data },
       );
     // An idempotency key would store the app's own error too.
     const lacksMemory = growth?.fitsOutcome === false && outcome instanceof AppError && !isUnexpected(outcome);

@@ -77,7 +77,8 @@ function countIn(error: unknown): SqlCount {
 /** Neither a read nor a count changes anything. */
 function throwWithoutEffect(error: unknown): never {
   if (!(error instanceof RaftError) || error.outcome !== 'unknown') throw error;
-  const message = `${error.message}. Nothing was changed. A slow statement may need a longer --timeout`;
+  const cause = error.code === 'DEADLINE_EXCEEDED' ? 'the SQL has not ended within --timeout' : error.message;
+  const message = `${cause}. Nothing was changed`;
   throw new RaftError(error.code, message, { cause: error });
 }
 
