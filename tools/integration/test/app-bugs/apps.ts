@@ -44,6 +44,15 @@ export const calls = defineApp({
     },
     loopLater: (_, __: undefined, { after }) => after(0, 'loop', 0),
     allocate: () => fillHeap(),
+    /** A heap that fills at once may end the process before its notice has left. So this first waits for the file. */
+    allocateSlowly(_, file: string) {
+      const buffers: Buffer[] = [];
+      while (!existsSync(file)) {
+        if (buffers.length < 200) buffers.push(Buffer.alloc(1024 * 1024, 1));
+        Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+      }
+      fillHeap(() => buffers.length);
+    },
     allocateWithState: (state) => fillHeap(() => state.count),
     pause(state) {
       // biome-ignore lint/suspicious/noDebugger: the test attaches a debugger.

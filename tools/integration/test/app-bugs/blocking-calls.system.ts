@@ -146,8 +146,11 @@ describe('a call that blocks its node', function () {
 
   it('is announced before its limit if it fills the heap', async () => {
     await using service = await startService('patient', IDS, { scheme: 'wss' });
-    const error = await service.supervise(failure(service.client.commands.allocate()));
-    expect(error).to.include('TIME_LIMIT_EXCEEDED the command allocate');
+    const file = path.join(service.cluster.folder, 'announced');
+    const failed = failure(service.client.commands.allocateSlowly(file));
+    await until(() => service.output().match(/so this node refuses its input/g)?.length === 2, service.output);
+    writeFileSync(file, '');
+    expect(await service.supervise(failed)).to.include('TIME_LIMIT_EXCEEDED the command allocateSlowly');
     await service.supervise(until(() => service.restarts > 0, service.output));
     expect([service.restarts, await service.client.commands.add()]).to.deep.equal([1, 1]);
   });
