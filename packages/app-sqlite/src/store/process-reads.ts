@@ -1,5 +1,5 @@
 // An operator's SELECT runs in a worker thread of a child process. No binding can interrupt a statement, so only the
-// end of a process can stop a careless join. It also keeps no query of the app from the node's own worker thread.
+// end of a process can stop a careless join. The node's own worker thread also stays free for the app's queries.
 import { spawn } from 'node:child_process';
 import { AppError, DeadlineExceededError, OverloadedError, UnavailableError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';

@@ -65,7 +65,7 @@ function isUnknown({ reports }: Survey): boolean {
 
 /**
  * The operations of a node on its groups beside `main`. It runs one on a group at a time, repeats attempts, and ends
- * all of them when the node closes. Construct it before the host listens, because it reports a missing group only once.
+ * all of them when the node closes. Construct it before the host listens, so that it misses no `groupMissing` event.
  */
 export class Groups {
   readonly service: MountedService;
@@ -270,7 +270,7 @@ export class Groups {
     }
   }
 
-  /** It also repeats an attempt that has failed. */
+  /** Creates this node's replica of a group, if it should have one. It repeats an attempt that has failed. */
   async #createInBackground(id: GroupId, type: 'option' | 'message'): Promise<void> {
     const { log } = this.#deps;
     const { signal } = this.#closing;

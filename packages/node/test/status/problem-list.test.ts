@@ -45,6 +45,19 @@ describe('the list of problems of a node', () => {
     expect([surveys, kindsOf(list)]).to.deep.equal([2, ['notSurveyed']]);
   });
 
+  it('counts a group whose replica applies nothing as degraded, also in its summary', async () => {
+    const clock = new VirtualClock();
+    const groups = ['a', 'b'].map((group) => ({ group, state: 'healthy', leader: 'n1', members: [] }) as const);
+    using list = new ProblemList('n1', () => [], clock);
+    list.attach(() => Promise.resolve({ ...reportOf(), groups, backlogs: [{ node: 'n1', group: 'b', applied: 3 }] }));
+    for (let second = 0; second < 30; second++) {
+      list.poll();
+      await clock.advance(1_000);
+    }
+    expect(kindsOf(list)).to.deep.equal(['applyStalled']);
+    expect(list.latest().summary).to.deep.equal([['Groups', '1 degraded, 1 healthy']]);
+  });
+
   it('surveys 1,000 groups less often for its viewers, and allows more time for that', async () => {
     const clock = new VirtualClock();
     const row = { group: 'a', state: 'healthy', leader: 'n1', members: [] } as const;
