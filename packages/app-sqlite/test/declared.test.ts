@@ -175,7 +175,10 @@ describe('a declared app in SQLite', () => {
   it('explains a missing binding, a changed schema, and shards', async () => {
     const app = sqlApp(ROWS);
     expect(await failure(testCluster(app))).to.include("pass sqlite: 'node:sqlite'");
-    expect(await failure(testCluster(app, { sqlite: './absent.js' }))).to.include('cannot be used');
+    const absent = await failure(testCluster(app, { sqlite: './absent.js' }));
+    expect(absent)
+      .to.match(/cannot be used \(.*absent\.js.*\): pass sqlite/)
+      .and.not.to.include('Require stack');
     expect(await failure(testCluster(sqlApp('CREATE TABEL t (a)'), OPTIONS))).to.include('TABEL');
     expect(() => checkShardable(app)).to.throw('its state is SQLite');
     expect(() => defineApp({ ...sqlApp('CREATE TABLE t (a)'), version: 2, previous: app })).to.throw('needs migrate');

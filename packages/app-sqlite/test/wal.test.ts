@@ -71,6 +71,16 @@ describe("SQLite's WAL", () => {
     expect(await file.reads.add("SELECT 'a'", [], 0, query)).to.deep.equal([['a']]);
   }).timeout(120_000);
 
+  it("is emptied during an operator's endless read, which it cancels", async () => {
+    const query = { name: 'q', timeLeft: () => Infinity, abort: () => undefined };
+    let error: unknown;
+    file.processReads.add('SELECT count(*) FROM t a, t b, t c', [], 0, query).catch((each) => (error = each));
+    while (error === undefined) expect(await write()).to.be.below(3.5e6);
+    expect(error).to.include({ appCode: 'SQL_REFUSED' });
+    expect(String(error)).to.include('to empty its WAL');
+    expect(reports).to.deep.equal([]);
+  }).timeout(120_000);
+
   it('counts towards the size of the state, and free pages do not', () => {
     const { size } = file;
     file.connection.exec('INSERT INTO t VALUES (0, randomblob(1000000))');

@@ -1,6 +1,7 @@
 import { simulateApps } from './apps/simulate.js';
 import { simulateBootstrap } from './bootstrap/simulate.js';
 import { simulateChanges } from './changes/simulate.js';
+import { simulateChores } from './changes/chores.js';
 import { simulateUnapplied } from './changes/unapplied.js';
 import { simulateGroups } from './groups/simulate.js';
 import { simulateLocks } from './locks/simulate.js';
@@ -23,6 +24,7 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   // These run only with `--scenario`, so that recorded seeds keep their choices.
   apps: { share: 0, run: simulateApps },
   unapplied: { share: 0, run: simulateUnapplied },
+  chores: { share: 0, run: simulateChores },
   groups: { share: 0, run: simulateGroups },
   staged: { share: 0, run: simulateStaged },
 };

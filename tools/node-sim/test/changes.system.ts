@@ -10,6 +10,11 @@ describe('an app that replicates changes in the simulation', () => {
     expectToPass('--scenario unapplied --seeds 1..10', { 'failed at 1': 1, 'failed at 2': 1, 'leader crashed': 3 });
   }).timeout(300_000);
 
+  it("commits an operator's SQL once with the confirmed count, and logs no private input", () => {
+    const least = { 'committed SQL': 5, 'changed count': 5, 'private input': 20, 'refused private input': 5 };
+    expectToPass('--scenario chores --seeds 1..6', least);
+  }).timeout(300_000);
+
   it('refuses only the calls that have blocked a node, and gives a committed one its result', () => {
     const situations = [
       ...['command', 'timer', 'query', 'watch', 'schema'].map((kind) => `blocking ${kind}`),

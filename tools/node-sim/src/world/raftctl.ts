@@ -22,18 +22,29 @@ export interface Status {
   readonly problems: readonly { readonly kind: string; readonly text: string; readonly command?: string | null }[];
 }
 
-export async function raftctl<T = unknown>({ world, endpoints }: Target, ...words: string[]): Promise<Result<T>> {
+interface Execution {
+  readonly code: number;
+  readonly printed: string;
+  readonly notes: string;
+}
+
+/** @param ask responds to a question, given the notes so far. Without it, the terminal cannot ask. */
+export async function execute(
+  { endpoints }: Target,
+  words: readonly string[],
+  ask?: (notes: string) => Promise<string>,
+): Promise<Execution> {
   const printed: string[] = [];
   const noted: string[] = [];
-  const code = await run(['--json', '--endpoints', endpoints.join(), ...words], {
+  const code = await run(['--endpoints', endpoints.join(), ...words], {
     terminal: {
       print: (text) => void printed.push(text),
       note: (text) => void noted.push(text),
       progress: () => undefined,
       drained: () => Promise.resolve(),
       isWatched: false,
-      canAsk: false,
-      ask: () => Promise.resolve(''),
+      canAsk: ask !== undefined,
+      ask: () => ask?.(noted.join(' ')) ?? Promise.resolve(''),
     },
     connect: (options) => ({
       transport: new WsClientTransport(),
@@ -42,9 +53,13 @@ export async function raftctl<T = unknown>({ world, endpoints }: Target, ...word
       timeout: Number(options.timeout),
     }),
   });
-  const output = printed.length === 0 ? undefined : (JSON.parse(printed.join('\n')) as T);
-  const notes = noted.join(' ');
-  world.log(
+  return { code, printed: printed.join('\n'), notes: noted.join(' ') };
+}
+
+export async function raftctl<T = unknown>(target: Target, ...words: string[]): Promise<Result<T>> {
+  const { code, printed, notes } = await execute(target, ['--json', ...words]);
+  const output = printed === '' ? undefined : (JSON.parse(printed) as T);
+  target.world.log(
     `raftctl ${words.join(' ')}: exit ${code} ${notes} ${JSON.stringify({ ...output, nodes: undefined, shards: undefined })}`,
   );
   return { ok: code === 0, output, notes };
