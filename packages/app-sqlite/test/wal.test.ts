@@ -74,10 +74,11 @@ describe("SQLite's WAL", () => {
   it("is emptied during an operator's endless read, which it cancels", async () => {
     const query = { name: 'q', timeLeft: () => Infinity, abort: () => undefined };
     let error: unknown;
-    file.processReads.add('SELECT count(*) FROM t a, t b, t c', [], 0, query).catch((each) => (error = each));
+    const read = file.processReads.add('SELECT count(*) FROM t a, t b, t c', [], 0, query);
+    read.catch((each: unknown) => (error = each));
     while (error === undefined) expect(await write()).to.be.below(3.5e6);
     expect(error).to.include({ appCode: 'SQL_REFUSED' });
-    expect(String(error)).to.include('to empty its WAL');
+    expect(error).to.have.property('message').that.includes('to empty its WAL');
     expect(reports).to.deep.equal([]);
   }).timeout(120_000);
 
