@@ -261,7 +261,8 @@ describe('raftctl app sql', function () {
     expect(exported.code, exported.err).to.equal(0);
     const steps = blocksOf('docs/runbooks/backup-and-restore.md').find(({ language }) => language === 'sh sqlite')!;
     const env = { RAFTCTL_ENDPOINTS: cluster.members['n1']! };
-    const { code, err } = await runShell(`${steps.text.trimEnd()} --yes`, cluster.folder, 60_000, env);
+    const confirmed = steps.text.replace('--write', '--write --yes');
+    const { code, err } = await runShell(confirmed, cluster.folder, 60_000, env);
     expect(code, err).to.equal(0);
     expect(await node!.queries.all(orders)).to.deep.equal(original);
   });

@@ -309,7 +309,8 @@ export class Deploy implements SuccessorPolicy {
 
   #fail(message: string, retryAt: number, details = ''): void {
     this.#deps.build.recordAttempt({ message, retryAt });
-    this.#deps.log(`${message}. Nothing has changed, and this node is not ready: correct it, or roll back.${details}`);
+    const remedy = 'repair the data, roll back, or correct the migration if no other cluster has applied it';
+    this.#deps.log(`${message}. Nothing has changed, and this node is not ready: ${remedy}.${details}`);
   }
 
   async #migrate(leader: Leader): Promise<void> {
