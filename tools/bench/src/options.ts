@@ -35,7 +35,7 @@ const GOALS_PARTS = [
   'limits',
 ] as const;
 export type GoalsPart = (typeof GOALS_PARTS)[number];
-const DEFAULT_AGAINST = '121e1bc4';
+const DEFAULT_AGAINST = '1e64c76e';
 
 const LINKS_PARTS = ['log', 'snapshot', 'large-write', 'slow-call', 'first-write', 'failover'] as const;
 export type LinksPart = (typeof LINKS_PARTS)[number];
@@ -90,6 +90,8 @@ export interface BenchOptions {
   readonly archive?: boolean;
   /** More options of `start`, for an app. */
   readonly startOptions?: object;
+  /** The path of another build's command `kvs`. No flag sets it. */
+  readonly kvs?: string;
   /** If set, measures an archive after this many days of steady writes. */
   readonly archiveDays: number | undefined;
   /** If set, measures this many runs of each short command. */

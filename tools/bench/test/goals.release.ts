@@ -29,10 +29,10 @@ function bench(...args: string[]): string {
 describe('--goals', function () {
   this.timeout(600_000);
 
-  it('compares the realistic app with a built checkout, and leaves no data', () => {
+  it('compares apps and kvs with a built checkout, and leaves no data', () => {
     const { path: data } = makeDataFolder(undefined, 'goals');
     const output = bench('--goals', 'older', '--against', REPO, '--data', data);
-    expect(output).to.match(row('writes/s, concurrency 256'));
+    expect(output.match(row('.+, concurrency (256|1)')), output).to.have.length(11);
     expect(output).to.include(` with Node ${process.version}`);
     expect(readdirSync(data)).to.deep.equal([]);
   });
@@ -83,7 +83,15 @@ describe('--goals', function () {
 
   it('compares SQLite with PostgreSQL', function () {
     if (findPostgres() === undefined) this.skip();
-    expect(bench('--goals', 'postgres')).to.match(row('app on SQLite, concurrency 64', String.raw`\d+ / -`));
+    const rows = row('(shop, against .+|one upsert), concurrency 64', String.raw`\d+ / -`);
+    expect(bench('--goals', 'postgres').match(rows)).to.have.length(3);
+  });
+
+  it("compares the realistic app with etcd's transaction, and with its put", function () {
+    if (etcdVersion() === undefined) this.skip();
+    const output = bench('--goals', 'realistic');
+    expect(output).to.include("| lol | etcd's transaction |").and.include('| lol | etcd |');
+    expect(output.match(row('realistic app, concurrency (256|1)')), output).to.have.length(4);
   });
 
   it('finds no idle runs of watches on SQLite', async () => {

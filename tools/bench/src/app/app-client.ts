@@ -8,7 +8,7 @@ function bufferOf(bytes: Uint8Array): Buffer {
 }
 
 /** The value becomes a random text with as many characters as it has bytes. */
-export function textRow(key: Uint8Array, value: Uint8Array): { key: string; value: string } {
+function textRow(key: Uint8Array, value: Uint8Array): { key: string; value: string } {
   return { key: bufferOf(key).toString(), value: bufferOf(value).toString('base64').slice(0, value.length) };
 }
 

@@ -1,11 +1,21 @@
 import type { BenchClient } from '../load/client.js';
 import type { ReadLevel } from '../options.js';
 import { GrpcConnection } from './grpc-connection.js';
-import { decodeStatus, firstValue, putRequest, rangeRequest, type EtcdStatus } from './messages.js';
+import {
+  decodeStatus,
+  firstValue,
+  hasSucceeded,
+  putIfExistsRequest,
+  putRequest,
+  rangeRequest,
+  type EtcdStatus,
+  type KeyValue,
+} from './messages.js';
 import { MessageWriter } from './protobuf.js';
 
 const PUT = '/etcdserverpb.KV/Put';
 const RANGE = '/etcdserverpb.KV/Range';
+const TXN = '/etcdserverpb.KV/Txn';
 const STATUS = '/etcdserverpb.Maintenance/Status';
 
 /** Sends calls to one member, round-robin over several connections. */
@@ -29,6 +39,11 @@ export class EtcdClient implements BenchClient {
 
   async put(key: Uint8Array, value: Uint8Array): Promise<void> {
     await this.#connection().unary(PUT, putRequest(key, value));
+  }
+
+  /** Makes the puts in one transaction if `key` exists, and resolves with whether it does. */
+  async putIfExists(key: Uint8Array, puts: readonly KeyValue[]): Promise<boolean> {
+    return hasSucceeded(await this.#connection().unary(TXN, putIfExistsRequest(key, puts)));
   }
 
   async get(key: Uint8Array, level: ReadLevel): Promise<Uint8Array | undefined> {

@@ -6,6 +6,28 @@ export function putRequest(key: Uint8Array, value: Uint8Array): MessageWriter {
   return new MessageWriter().bytes(1, key).bytes(2, value);
 }
 
+export type KeyValue = readonly [key: Uint8Array, value: Uint8Array];
+
+/** Of `Compare.result`. The default target is the key's version, and the default operand 0. */
+const GREATER = 1;
+
+/** A TxnRequest that makes the puts if `key` exists. */
+export function putIfExistsRequest(key: Uint8Array, puts: readonly KeyValue[]): MessageWriter {
+  const message = new MessageWriter().message(1, new MessageWriter().uint(1, GREATER).bytes(3, key));
+  for (const put of puts) message.message(2, new MessageWriter().message(2, putRequest(...put)));
+  return message;
+}
+
+/** Whether the comparisons of a TxnResponse have held. */
+export function hasSucceeded(bytes: Uint8Array): boolean {
+  const response = new MessageReader(bytes);
+  while (response.next()) {
+    if (response.field === 2) return response.uint() !== 0n;
+    response.skip();
+  }
+  return false;
+}
+
 export function rangeRequest(key: Uint8Array, serializable: boolean): MessageWriter {
   const message = new MessageWriter().bytes(1, key);
   return serializable ? message.uint(7, 1) : message;

@@ -18,6 +18,15 @@ export class MessageWriter {
     return this;
   }
 
+  message(field: number, value: MessageWriter): this {
+    this.#tag(field, WireType.Bytes);
+    this.#varint(value.length);
+    for (const { at, bytes } of value.#blobs) this.#blobs.push({ at: this.#parts.length + at, bytes });
+    this.#parts.push(...value.#parts);
+    this.#size += value.#size;
+    return this;
+  }
+
   uint(field: number, value: number): this {
     this.#tag(field, WireType.Varint);
     this.#varint(value);

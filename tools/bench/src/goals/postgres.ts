@@ -5,10 +5,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { freePorts, makeDataFolder, ServerProcess, until } from '@lolraft/tool-process-kit';
 import pg from 'pg';
-import { textRow } from '../app/app-client.js';
 import type { Defer, Side } from '../load/pairs.js';
-import { Operations } from '../load/workload.js';
-import { workloadOf } from '../run.js';
 
 const DEBIAN_VERSIONS = '/usr/lib/postgresql';
 const HOST = '127.0.0.1';
@@ -19,7 +16,9 @@ unix_socket_directories = ''
 synchronous_commit = on
 synchronous_standby_names = 'ANY 1 (*)'
 `;
-const UPSERT = 'INSERT INTO rows VALUES ($1, $2) ON CONFLICT (key) DO UPDATE SET value = excluded.value';
+
+/** Creates its tables, and resolves with a function that makes the request with the number `n`. */
+export type PostgresLoad = (pool: pg.Pool) => Promise<(n: number) => Promise<unknown>>;
 
 /** The folder of the server's programs, which Debian keeps off the PATH. Undefined if they are not installed. */
 export function findPostgres(): string | undefined {
@@ -35,21 +34,17 @@ export function postgresVersion(bin: string): string {
   return `PostgreSQL ${/\d[\d.]*/.exec(line)?.[0] ?? ''}`;
 }
 
-/** The upserts of the app in SQLite, as a prepared statement, with a connection for each open call. */
-export function postgresSide(bin: string): Side {
+/** A primary with two synchronous standbys, and a connection for each open call. */
+export function postgresSide(bin: string, load: PostgresLoad): Side {
   return async (options, defer) => {
     const primary = await startPostgres(bin, options.data, defer);
     const pool = new pg.Pool({ ...primary, max: Math.max(...options.concurrency), idleTimeoutMillis: 0 });
     defer(() => pool.end());
     const standbys = "SELECT FROM pg_stat_replication WHERE sync_state = 'quorum'";
     await until(async () => (await pool.query(standbys)).rowCount === 2, 'PostgreSQL has two synchronous standbys');
-    await pool.query('CREATE TABLE rows (key text PRIMARY KEY, value text NOT NULL)');
-    const operations = new Operations(workloadOf(options, 1));
-    const call = (): Promise<unknown> => {
-      const { key, value } = textRow(operations.key(), operations.value());
-      return pool.query({ name: 'put', text: UPSERT, values: [key, value] });
-    };
-    return { name: 'postgres', call, needsWarmup: false };
+    const request = await load(pool);
+    let next = 0;
+    return { name: 'postgres', call: () => request(next++), needsWarmup: false };
   };
 }
 

@@ -31,6 +31,8 @@ export interface KvsClusterOptions {
   /** What stops the nodes at the end. Default: SIGTERM. */
   readonly signal?: 'SIGTERM' | 'SIGKILL';
   readonly layout?: ClusterLayout;
+  /** The path of another build's command. */
+  readonly kvs?: string;
 }
 
 export function profileFile(folder: string, id: string): string {
@@ -50,7 +52,17 @@ export async function startKvsApi(options: KvsClusterOptions): Promise<EtcdClust
 
 /** @param etcdPorts The etcd API port of each node. If set, clients use these ports. */
 async function startServers(
-  { data, profile, storage, longTurns, archive, scheme = 'ws', signal = 'SIGTERM', layout = {} }: KvsClusterOptions,
+  {
+    data,
+    profile,
+    storage,
+    longTurns,
+    archive,
+    scheme = 'ws',
+    signal = 'SIGTERM',
+    layout = {},
+    kvs = KVS,
+  }: KvsClusterOptions,
   etcdPorts?: readonly number[],
 ): Promise<{ servers: Servers; members: ServersOptions['members'] }> {
   const folder = makeDataFolder(data, 'kvs');
@@ -65,7 +77,7 @@ async function startServers(
     const args = [
       ...(profile === undefined ? [] : profilingFlags(profileFile(profile, id))),
       ...(longTurns === undefined ? [] : ['--import', `${LONG_TURNS}?ms=${longTurns}`]),
-      ...[KVS, 'serve', '--id', id],
+      ...[kvs, 'serve', '--id', id],
       ...['--members', advertised.join(','), '--listen', `127.0.0.1:${String(ports[ids.indexOf(id)])}`],
       ...['--data-dir', path.join(folder.path, id)],
       ...['--storage', storage, ...flags],

@@ -1,10 +1,10 @@
-import { existsSync } from 'node:fs';
-import path from 'node:path';
-import { errorMessage } from '@lolraft/raft-core/internal';
-import { buildCommit, prepareSqlite, SQLITE_BINDING, UsageError } from '@lolraft/tool-process-kit';
+import { prepareSqlite, SQLITE_BINDING, UsageError } from '@lolraft/tool-process-kit';
 import { failureText } from '../errors.js';
 import { etcdVersion } from '../etcd/etcd-cluster.js';
-import { moduleSide } from '../goals/module-side.js';
+import { etcdShopSide } from '../goals/etcd-shop.js';
+import { moduleSide, sqliteSide } from '../goals/module-side.js';
+import { olderCheckout, olderLoads } from '../goals/older.js';
+import { orders, upserts } from '../goals/postgres-loads.js';
 import { findPostgres, postgresSide, postgresVersion } from '../goals/postgres.js';
 import { type RoomsApp, watchCosts } from '../goals/watches.js';
 import { compare, type LoadComparison, type Side, targetSide } from '../load/pairs.js';
@@ -38,20 +38,21 @@ async function rates(titles: Titles, name: string, sides: [Side, Side], options:
   return rateRows(titles, name, await compare(sides, options));
 }
 
-async function againstEtcd(name: string, side: Side, options: BenchOptions): Promise<Row[]> {
+const ETCD_PEERS = { etcd: targetSide('etcd'), "etcd's transaction": etcdShopSide };
+
+async function againstEtcd(
+  name: string,
+  side: Side,
+  options: BenchOptions,
+  peer: keyof typeof ETCD_PEERS = 'etcd',
+): Promise<Row[]> {
   if (etcdVersion() === undefined) return skip('etcd', 'etcd-server');
-  return rates([options.reads > 0 ? 'reads/s' : 'writes/s', 'lol', 'etcd'], name, [side, targetSide('etcd')], options);
+  return rates([options.reads > 0 ? 'reads/s' : 'writes/s', 'lol', peer], name, [side, ETCD_PEERS[peer]], options);
 }
 
 async function againstOlder(name: string, module: string, options: BenchOptions, own = module): Promise<Row[]> {
-  const { against } = options;
-  const checkout = existsSync(path.join(against, 'packages/lolraft/dist'))
-    ? path.resolve(against)
-    : await buildCommit(against).catch((error: unknown) => {
-        throw new UsageError(`--against must be a commit or a built checkout: ${errorMessage(error)}`);
-      });
-  const sides: [Side, Side] = [moduleSide(own), moduleSide(module, checkout)];
-  return rates(['realistic app', 'this build', against], name, sides, options);
+  const sides: [Side, Side] = [moduleSide(own), moduleSide(module, await olderCheckout(options.against))];
+  return rates(['realistic app', 'this build', options.against], name, sides, options);
 }
 
 const shortened = (options: BenchOptions): BenchOptions => ({
@@ -61,12 +62,23 @@ const shortened = (options: BenchOptions): BenchOptions => ({
 });
 
 const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]>>> = {
-  realistic: (options) =>
-    againstEtcd('realistic app', moduleSide('shop-changes'), { ...options, concurrency: [256, 1] }),
-  older: (options) => againstOlder('writes/s', 'shop', { ...options, concurrency: [256] }),
+  async realistic(options) {
+    const [side, load] = [moduleSide('shop-changes'), { ...options, concurrency: [256, 1] }];
+    return [
+      ...(await againstEtcd('realistic app', side, load, "etcd's transaction")),
+      ...(await againstEtcd('realistic app', side, load)),
+    ];
+  },
+  async older(options) {
+    const titles = ['calls/s', 'this build', options.against] as const;
+    const rows: Row[] = [];
+    for (const { name, sides, load } of olderLoads(await olderCheckout(options.against)))
+      rows.push(...rateRows(titles, name, await compare(sides, { ...options, ...load }, 'rate', true)));
+    return rows;
+  },
   scan: (options) => againstOlder('scans/s of 2,000 rows', 'scan', { ...shortened(options), concurrency: [2] }),
   strings: (options) => againstEtcd('app with strings', moduleSide('strings'), { ...options, concurrency: [256, 1] }),
-  sqlite: (options) => againstEtcd('app on SQLite', targetSide('sqlite'), { ...options, concurrency: [256] }),
+  sqlite: (options) => againstEtcd('app on SQLite', sqliteSide('sql-changes'), { ...options, concurrency: [256] }),
   kvs: (options) => againstEtcd('kvs', targetSide('kvs'), { ...options, concurrency: [256, 1] }),
   api: (options) => againstEtcd("kvs over etcd's API", targetSide('kvs-api'), { ...options, concurrency: [256] }),
   large: (options) =>
@@ -111,8 +123,17 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
   async postgres(options) {
     const bin = findPostgres();
     if (bin === undefined) return skip('PostgreSQL', 'postgresql');
-    const sides: [Side, Side] = [targetSide('sqlite'), postgresSide(bin)];
-    return rates(['writes/s', 'lol', postgresVersion(bin)], 'app on SQLite', sides, { ...options, concurrency: [64] });
+    const titles = ['writes/s', 'lol', postgresVersion(bin)] as const;
+    const rows: Row[] = [];
+    for (const [name, module, load] of [
+      ['shop, against the same transaction', 'shop-sqlite', orders('row')],
+      ['shop, against a sequence as counter', 'shop-sqlite', orders('sequence')],
+      ['one upsert', 'sql-changes', upserts],
+    ] as const) {
+      const sides: [Side, Side] = [sqliteSide(module), postgresSide(bin, load)];
+      rows.push(...(await rates(titles, name, sides, { ...options, concurrency: [64] })));
+    }
+    return rows;
   },
   async floors(options) {
     await prepareSqlite();
@@ -180,7 +201,7 @@ async function watchRows(title: string, options: BenchOptions, others: number, a
   ];
 }
 
-const SQLITE_PARTS: readonly GoalsPart[] = ['sqlite', 'postgres', 'changes', 'sqlite-watches'];
+const SQLITE_PARTS: readonly GoalsPart[] = ['older', 'sqlite', 'postgres', 'changes', 'sqlite-watches'];
 
 /** Prints the table of each part when it ends. A part that fails sets the exit code, and the others still run. */
 export async function goals(options: BenchOptions, parts: readonly GoalsPart[]): Promise<void> {

@@ -1,5 +1,12 @@
 import { expect } from 'chai';
-import { decodeStatus, firstValue, putRequest, rangeRequest } from '../../src/etcd/messages.js';
+import {
+  decodeStatus,
+  firstValue,
+  hasSucceeded,
+  putIfExistsRequest,
+  putRequest,
+  rangeRequest,
+} from '../../src/etcd/messages.js';
 import { MessageReader, type MessageWriter } from '../../src/etcd/protobuf.js';
 
 function bytesOf(message: MessageWriter): Buffer {
@@ -19,6 +26,17 @@ describe('messages of etcd', () => {
     const bytes = bytesOf(putRequest(new Uint8Array(1), new Uint8Array(300)));
     expect(bytes.subarray(0, 6)).to.deep.equal(hex('0a0100 12ac02'));
     expect(bytes).to.have.length(3 + 3 + 300);
+  });
+
+  it('encodes a transaction: the comparison as field 1, each put within a field 2', () => {
+    const puts = ['ax', 'by'].map(([key, value]) => [Buffer.from(key!), Buffer.from(value!)] as const);
+    expect(bytesOf(putIfExistsRequest(Buffer.from('k'), puts))).to.deep.equal(
+      hex('0a05 0801 1a016b  1208 1206 0a0161 120178  1208 1206 0a0162 120179'),
+    );
+  });
+
+  it('reads whether a transaction has succeeded', () => {
+    expect([hex('0a02 1807 1001 1a02 1200'), hex('0a02 1807')].map(hasSucceeded)).to.deep.equal([true, false]);
   });
 
   it('requests a linearizable read by default', () => {

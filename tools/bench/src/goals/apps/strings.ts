@@ -2,7 +2,10 @@ import { type DeclaredClient, defineApp, Table } from 'lolraft';
 
 const KEYS = 10_000;
 
-const keyOf = (n: number): string => String((n * 7_919) % KEYS).padStart(16, '0');
+/** The input of the request with the number `n`. */
+export function rowOf(n: number): { key: string; value: string } {
+  return { key: String((n * 7_919) % KEYS).padStart(16, '0'), value: String(n).padEnd(256, 'v') };
+}
 
 export const app = defineApp({
   name: 'strings',
@@ -13,5 +16,5 @@ export const app = defineApp({
 });
 
 export function request(client: DeclaredClient<typeof app>, n: number): Promise<undefined> {
-  return client.commands.put({ key: keyOf(n), value: String(n).padEnd(256, 'v') });
+  return client.commands.put(rowOf(n));
 }
