@@ -63,11 +63,11 @@ describe('the programs of the chapters', function () {
 
   it('docs/state-on-disk.md prints what it states, and a recovery keeps its files', async () => {
     await follow(blocksOf('docs/state-on-disk.md'));
-    await project.run('mv data old && npx raftctl log verify old');
-    const output = await project.run('npx raftctl recover old --into data --yes-i-know && rm -r old');
+    await project.run('mv data/notes/n1 old && npx raftctl log verify old');
+    const output = await project.run('npx raftctl recover old --into data/notes/n1 --yes-i-know && rm -r old');
     const [, id] = /is now cluster (\w+)/.exec(output) ?? [];
     const program = textsOf(blocksOf('docs/state-on-disk.md'), 'ts')[0]!;
-    await save(program.replace(/cluster: \{.*\n.*\n.*\n/, `cluster: { id: '${id}' }, initial: 'existing',\n`));
+    await save(program.replace("cluster: 'notes',", `$& clusterId: '${id}',`));
     await project.run('node --import tsx notes.mts # prints "opened 12 bytes" and "the file has 18 bytes"');
   });
 
