@@ -106,7 +106,7 @@ const FETCHED = new Set(['jest', 'pino-pretty', 'tsx']);
 /** Pages whose reader works in a copy of the starter. */
 const STARTER_PAGES = new Set(['docs/web-app.md', 'starter/README.md']);
 
-/** runbooks.system.ts and runbooks.release.ts run every block of these pages. */
+/** runbooks.system.ts, runbooks.release.ts and app-bugs/runbook.system.ts run every block of these pages. */
 const isRunbook = (page: string): boolean => /^docs\/(runbooks\/|reference\/recovery)/.test(page);
 
 const all = pages().flatMap(blocksOf);

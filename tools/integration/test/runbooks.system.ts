@@ -31,6 +31,8 @@ describe('the runbooks', function () {
   it('work as printed on kvs, while a client writes', async () => {
     const variants = ['returning name', 'restore a file'];
     const days = daysFor(KINDS.kvs).filter((name) => DAYS[name].page !== REFERENCE && !variants.includes(name));
-    await runDays(KINDS.kvs, days, { random: new Random(1), pages: RUNBOOKS.filter((page) => page !== 'lock.md') });
+    // `app-bugs/runbook.system.ts` runs the page of a bad command.
+    const pages = RUNBOOKS.filter((page) => !['lock.md', 'bad-command.md'].includes(page));
+    await runDays(KINDS.kvs, days, { random: new Random(1), pages });
   });
 });

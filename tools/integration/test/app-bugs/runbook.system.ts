@@ -10,7 +10,7 @@ import { calls } from './apps.js';
 import { failure, startService } from './service.js';
 
 const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
-const BLOCKS = blocksOf('docs/reference/bad-command.md');
+const BLOCKS = blocksOf('docs/runbooks/bad-command.md');
 const [HANGS = '', CRASHES = ''] = BLOCKS.find(({ language }) => language === 'text')!.text.split('\n');
 
 type Service = Awaited<ReturnType<typeof startService<'calls'>>>;
