@@ -39,6 +39,7 @@ export const MANUAL: Parts = {
     'docs/runbooks/backup-and-restore.md': 'Backup and restore',
     'docs/runbooks/rolling-upgrade.md': 'Rolling upgrade',
     'docs/runbooks/replacing-a-dead-node.md': 'Replacing a dead node',
+    'docs/runbooks/preparing-a-machine.md': 'Preparing a machine',
     'docs/runbooks/adding-a-node.md': 'Adding a node',
     'docs/runbooks/removing-a-node.md': 'Removing a node',
     'docs/runbooks/full-disk.md': 'A full disk',

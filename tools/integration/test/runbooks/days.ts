@@ -26,7 +26,7 @@ const dataOf = ({ id }: PracticeNode): string => `"$CLUSTER"/${id}/data`;
 
 async function add(practice: Practice, added: PracticeNode): Promise<void> {
   await practice.install(added);
-  await practice.follow(stepsOf('adding-a-node.md'), as(...practice.nodes, added));
+  await practice.follow([...stepsOf('preparing-a-machine.md'), ...stepsOf('adding-a-node.md')], as(...practice.nodes, added));
   await practice.setNodes([...practice.nodes, added]);
 }
 
@@ -50,7 +50,8 @@ const replace: Day['run'] = async (practice, [a, b, dead], page) => {
   const added = practice.newNode();
   await practice.run(`crash ${dead.id}`);
   await practice.install(added);
-  await practice.follow(stepsOf(page), as(a, b, dead, added));
+  const steps = stepsOf(page).toSpliced(1, 0, ...stepsOf('preparing-a-machine.md'));
+  await practice.follow(steps, as(a, b, dead, added));
   await practice.setNodes([a, b, added]);
 };
 
