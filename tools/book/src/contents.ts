@@ -37,7 +37,13 @@ export const MANUAL: Parts = {
   Runbooks: {
     'docs/runbooks/README.md': 'Overview',
     'docs/runbooks/backup-and-restore.md': 'Backup and restore',
+    'docs/runbooks/restoring-the-archive.md': 'Restoring the archive',
+    'docs/runbooks/restoring-a-file.md': 'Restoring a backup file',
+    'docs/runbooks/restoring-shards.md': 'Restoring shards',
+    'docs/runbooks/undoing-a-migration.md': 'Undoing a migration',
+    'docs/runbooks/restoring-again.md': 'A second attempt to restore',
     'docs/runbooks/rolling-upgrade.md': 'Rolling upgrade',
+    'docs/runbooks/rolling-back.md': 'Rolling back lol',
     'docs/runbooks/replacing-a-dead-node.md': 'Replacing a dead node',
     'docs/runbooks/preparing-a-machine.md': 'Preparing a machine',
     'docs/runbooks/adding-a-node.md': 'Adding a node',

@@ -1,6 +1,6 @@
 import { Random } from '@lolraft/tool-process-kit';
 import { describe, it } from 'mocha';
-import type { DayName } from './runbooks/days.js';
+import { type DayName, DAYS, RELEASE_DAYS } from './runbooks/days.js';
 import { KINDS } from './runbooks/kinds.js';
 import { REFERENCE } from './runbooks/pages.js';
 import { daysFor, runDays } from './runbooks/run-days.js';
@@ -16,8 +16,9 @@ describe('the days of an operator', function () {
       // Each kind gets another order.
       const random = new Random(seed + k);
       const days = (CHOSEN?.split(',') as DayName[] | undefined) ?? random.shuffled(daysFor(kind));
-      // The system test checks that for the other pages.
+      // Every block of these pages must run. The system test checks that for the other pages.
       const pages = kind === KINDS.lock && CHOSEN === undefined ? ['lock.md', REFERENCE] : [];
+      pages.push(...days.filter((day) => RELEASE_DAYS.includes(day)).map((day) => DAYS[day].page));
       it(`${name}, seed ${seed}: ${days.join(', ')}`, () =>
         runDays(kind, days, { random, pages, crashesDaily: SEEDS !== undefined }));
     }

@@ -1,7 +1,7 @@
 import { Random } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { DAYS } from './runbooks/days.js';
+import { DAYS, RELEASE_DAYS } from './runbooks/days.js';
 import { KINDS } from './runbooks/kinds.js';
 import { REFERENCE, RUNBOOKS, textOf } from './runbooks/pages.js';
 import { daysFor, runDays } from './runbooks/run-days.js';
@@ -29,10 +29,11 @@ describe('the runbooks', function () {
 
   // `runbooks.release.ts` runs all days on all kinds.
   it('work as printed on kvs, while a client writes', async () => {
-    const variants = ['returning name', 'restore a file'];
+    const variants = ['returning name', ...RELEASE_DAYS];
     const days = daysFor(KINDS.kvs).filter((name) => DAYS[name].page !== REFERENCE && !variants.includes(name));
     // `app-bugs/runbook.system.ts` runs the page of a bad command.
-    const pages = RUNBOOKS.filter((page) => !['lock.md', 'bad-command.md'].includes(page));
+    const elsewhere = ['lock.md', 'bad-command.md', ...RELEASE_DAYS.map((name) => DAYS[name].page)];
+    const pages = RUNBOOKS.filter((page) => !elsewhere.includes(page));
     await runDays(KINDS.kvs, days, { random: new Random(1), pages });
   });
 });

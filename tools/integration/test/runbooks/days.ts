@@ -1,9 +1,11 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { connect } from 'node:tls';
+import { RaftClient } from '@lolraft/raft-client';
 import { UnavailableError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
+import type { Block } from '../support/pages/pages.js';
 import { type Connection, type Kind, KINDS } from './kinds.js';
 import { REFERENCE, stepsOf } from './pages.js';
 import type { Practice } from './practice.js';
@@ -26,7 +28,10 @@ const dataOf = ({ id }: PracticeNode): string => `"$CLUSTER"/${id}/data`;
 
 async function add(practice: Practice, added: PracticeNode): Promise<void> {
   await practice.install(added);
-  await practice.follow([...stepsOf('preparing-a-machine.md'), ...stepsOf('adding-a-node.md')], as(...practice.nodes, added));
+  await practice.follow(
+    [...stepsOf('preparing-a-machine.md'), ...stepsOf('adding-a-node.md')],
+    as(...practice.nodes, added),
+  );
   await practice.setNodes([...practice.nodes, added]);
 }
 
@@ -91,27 +96,118 @@ async function withBackup(practice: Practice, steps: () => Promise<string>): Pro
   if (lastToken !== undefined) expect(await token()).to.be.above(lastToken);
 }
 
-const restore: Day['run'] = async (practice, nodes, page) => {
-  await withBackup(practice, async () => {
-    await practice.follow(stepsOf(page, 'Continuous backup'));
-    for (const { id } of nodes) await practice.run(`stop ${id}`);
-    for (const { id } of nodes) await practice.run(`start ${id}`);
-    await practice.run('until raftctl archive ls backups; do sleep 0.2; done');
-    // The later days run without an archive.
-    for (const { id } of nodes) await practice.run(`ready ${id}; sed -i /BACKUP_TO/d "$CLUSTER"/${id}/kvs.env`);
-    if (!practice.kind.hasShards) await practice.follow(stepsOf(page, 'Get deleted rows back'));
-    return await practice.follow(stepsOf(page, 'Restore'));
-  });
-  await practice.run(`rm -r backups ${nodes.map((node) => `${dataOf(node)}.before-restore`).join(' ')}`);
+async function restartAll(practice: Practice): Promise<void> {
+  for (const command of ['stop', 'start', 'ready'])
+    for (const { id } of practice.nodes) await practice.run(`${command} ${id}`);
+}
+
+/** Deletes what a restore has kept, so that the next can use the same names. */
+const dropKept = (practice: Practice): Promise<string> =>
+  practice.run('rm -rf "$CLUSTER"/*/data.{before-restore,attempt-1} {before-restore,attempt-1}.backup *-backups');
+
+/** Waits until a history other than the `known` ones has a backup, and returns its id. */
+function newHistory(practice: Practice, ...known: string[]): Promise<string> {
+  return until(
+    async () => {
+      const listed = await practice.run('raftctl archive ls backups || true; echo; ls backups/backups || true');
+      const ids = listed.match(/^[\da-f]{32}\S*$/gm) ?? [];
+      return ids.find((id) => !known.includes(id) && listed.indexOf(id) < listed.lastIndexOf(id));
+    },
+    'a backup of a new history',
+    60_000,
+  );
+}
+
+/** Runs a day with continuous backup. The later days run without an archive. */
+async function withArchive(practice: Practice, day: (history: string) => Promise<void>): Promise<void> {
+  await practice.follow(stepsOf('backup-and-restore.md', 'Continuous backup'));
+  await restartAll(practice);
+  await day(await newHistory(practice));
+  await practice.run('sed -i /BACKUP_TO/d "$CLUSTER"/*/kvs.env');
+  await restartAll(practice);
+  await practice.run('rm -r backups');
+  await dropKept(practice);
+}
+
+/** An index that follows all writes acknowledged so far, and that the log has reached. */
+async function nextIndex(practice: Practice): Promise<string> {
+  await using client = new RaftClient(practice.connection());
+  const statuses = await Promise.all(practice.nodes.map((node) => client.status(practice.address(node))));
+  await practice.load.reachAllShards();
+  return String(Math.max(...statuses.map(({ commitIndex }) => commitIndex)) + 1);
+}
+
+/** Replaces the placeholders of a page. */
+const filled = (steps: readonly Block[], values: Readonly<Record<string, string>>): Block[] =>
+  steps.map((step) => ({ ...step, text: step.text.replaceAll(/\w+/g, (word) => values[word] ?? word) }));
+
+const restore: Day['run'] = (practice, _, page) =>
+  withArchive(practice, () =>
+    withBackup(practice, async () => {
+      await practice.follow(stepsOf('backup-and-restore.md', 'Get deleted rows back'));
+      return await practice.follow(stepsOf(page));
+    }),
+  );
+
+const restoreFile: Day['run'] = async (practice, _, page) => {
+  await withBackup(practice, () => practice.follow(stepsOf(page)));
+  await dropKept(practice);
 };
 
-const restoreFile: Day['run'] = async (practice, nodes, page) => {
-  const steps = stepsOf(page, 'Restore').map((step) => ({ ...step, text: step.text.replace(ARCHIVE, 'daily.backup') }));
-  await withBackup(practice, () => practice.follow(steps.slice(1)));
-  for (const node of nodes) await practice.run(`rm -r ${dataOf(node)}.before-restore`);
+const restoreShards: Day['run'] = async (practice, _, page) => {
+  const without = (source: string) => stepsOf(page).filter(({ text }) => !text.includes(`--from ${source}`));
+  await withBackup(practice, () => practice.follow(without(ARCHIVE)));
+  await dropKept(practice);
+  await practice.check();
+  // The archive has only the writes before its backup.
+  await withBackup(practice, async () => {
+    let said = '';
+    await withArchive(practice, async () => void (said = await practice.follow(without('before-restore.backup'))));
+    return said;
+  });
+};
+
+/** These services have no migration, so any entry stands for one. */
+const undoMigration: Day['run'] = async (practice, _, page) => {
+  for (const heading of ['Return to the preceding build', 'Run a corrected migration'])
+    await withArchive(practice, () =>
+      withBackup(practice, async () =>
+        practice.follow(filled(stepsOf(page, heading), { 4711: await nextIndex(practice) })),
+      ),
+    );
+};
+
+const restoreAgain: Day['run'] = (practice, _, page) =>
+  withArchive(practice, (ORIGINAL) =>
+    withBackup(practice, async () => {
+      const index = await nextIndex(practice);
+      const steps = stepsOf(page, 'A cluster exists already');
+      expect(await practice.run('! raftctl init --from backups')).to.include('exists');
+      expect(await practice.follow(steps)).to.include('is created from a backup');
+      await dropKept(practice);
+      const ATTEMPT = await newHistory(practice, ORIGINAL);
+      return await practice.follow(filled(stepsOf(page, 'The wrong point'), { ORIGINAL, ATTEMPT, 4711: index }));
+    }),
+  );
+
+/** The same build stands for the old one. `upgrade.release.ts` runs released builds. */
+const rollBack: Day['run'] = async (practice, nodes, page) => {
+  await practice.follow(stepsOf(page).slice(0, 1));
+  for (const node of nodes) await practice.follow(stepsOf(page, 'If the old build supports the version'), as(node));
+  await withArchive(practice, (ABANDONED) =>
+    withBackup(practice, async () => {
+      const steps = filled(stepsOf(page, 'If the version is too high'), { ABANDONED });
+      await practice.run('mv daily.backup before-upgrade.backup');
+      const said = await practice.follow(steps.slice(0, -1));
+      await newHistory(practice, ABANDONED);
+      await practice.follow(steps.slice(-1));
+      return said;
+    }),
+  );
 };
 
 const upgrade: Day['run'] = async (practice, nodes, page) => {
+  await practice.run('rm -f before-upgrade.backup');
   await practice.follow(stepsOf(page, 'Before'));
   for (const node of nodes) await practice.follow(stepsOf(page, 'For each node'), as(node));
   await practice.follow(stepsOf(page, 'Afterwards'));
@@ -235,6 +331,8 @@ const restoreFromNode: Day['run'] = async (practice, nodes, page) => {
   await practice.run(`sed -i /RESTORE/d ${machine}/kvs.env`);
 };
 
+const hasNoShards = (kind: Kind): boolean => !kind.hasShards;
+
 export const DAYS = {
   status: { page: 'README.md', run: (practice, nodes, page) => practice.follow(stepsOf(page), as(...nodes)) },
   upgrade: { page: 'rolling-upgrade.md', run: upgrade },
@@ -243,8 +341,12 @@ export const DAYS = {
   replace: { page: 'replacing-a-dead-node.md', run: replace },
   'lost disk': { page: 'damaged-directory.md', run: damage },
   'lost majority': { page: 'losing-a-majority.md', run: loseMajority },
-  restore: { page: 'backup-and-restore.md', run: restore },
-  'restore a file': { page: 'backup-and-restore.md', run: restoreFile },
+  restore: { page: 'restoring-the-archive.md', isFor: hasNoShards, run: restore },
+  'restore a file': { page: 'restoring-a-file.md', isFor: hasNoShards, run: restoreFile },
+  'restore shards': { page: 'restoring-shards.md', isFor: (kind) => kind.hasShards, run: restoreShards },
+  'undo a migration': { page: 'undoing-a-migration.md', isFor: (kind) => kind === KINDS.app, run: undoMigration },
+  'second attempt': { page: 'restoring-again.md', isFor: hasNoShards, run: restoreAgain },
+  'roll back': { page: 'rolling-back.md', isFor: (kind) => kind === KINDS.kvs, run: rollBack },
   certificates: { page: 'rotating-certificates.md', run: changeAuthority },
   addresses: { page: 'changing-addresses.md', run: changeAddresses },
   proxy: { page: 'one-proxy.md', run: useProxy },
@@ -261,3 +363,12 @@ export const DAYS = {
 } satisfies Record<string, Day>;
 
 export type DayName = keyof typeof DAYS;
+
+/** Only `runbooks.release.ts` runs these days, and checks that each runs all blocks of its page. */
+export const RELEASE_DAYS: readonly DayName[] = [
+  'restore a file',
+  'restore shards',
+  'undo a migration',
+  'second attempt',
+  'roll back',
+];
