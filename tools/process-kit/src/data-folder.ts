@@ -5,17 +5,24 @@ import path from 'node:path';
 const TMPFS = 0x0102_1994;
 const RAMFS = 0x8584_58f6;
 
+/** What to remove at the exit, even if the run is interrupted. One listener serves all, because Node warns of many. */
+const pending = new Set<() => void>();
+
+function removePending(): void {
+  for (const remove of pending) remove();
+}
+
 /** Creates a folder for one cluster's data, in `parent` or the temporary directory. */
 export function makeDataFolder(parent: string | undefined, name: string): { path: string; remove: () => void } {
   const base = parent ?? tmpdir();
   mkdirSync(base, { recursive: true });
   const folder = mkdtempSync(path.join(base, `lol-bench-${name}-`));
   const remove = (): void => {
-    process.removeListener('exit', remove);
+    if (pending.delete(remove) && pending.size === 0) process.removeListener('exit', removePending);
     rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   };
-  // Clean up even if the run is interrupted.
-  process.once('exit', remove);
+  if (pending.size === 0) process.once('exit', removePending);
+  pending.add(remove);
   return { path: folder, remove };
 }
 

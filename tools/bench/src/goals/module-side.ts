@@ -6,6 +6,8 @@ import { type Side, startCluster } from '../load/pairs.js';
 import { loadModule } from '../module/load.js';
 
 export const APPS = fileURLToPath(new URL('apps', import.meta.url));
+/** The compiled source of the benchmark, from which some of the apps import. */
+const SOURCE = fileURLToPath(new URL('..', import.meta.url));
 
 /** The requests of a module in `apps`. Its nodes and its client use the lolraft of `checkout`, or this one. */
 export function moduleSide(name: string, checkout?: string): Side {
@@ -14,9 +16,9 @@ export function moduleSide(name: string, checkout?: string): Side {
     if (checkout !== undefined) {
       const project = makeDataFolder(undefined, 'project');
       defer(project.remove);
-      folder = project.path;
-      cpSync(APPS, folder, { recursive: true });
-      symlinkSync(path.join(checkout, 'node_modules'), path.join(folder, 'node_modules'));
+      cpSync(SOURCE, project.path, { recursive: true });
+      symlinkSync(path.join(checkout, 'node_modules'), path.join(project.path, 'node_modules'));
+      folder = path.join(project.path, path.relative(SOURCE, APPS));
     }
     const module = path.join(folder, `${name}.js`);
     const { cluster, addresses } = await startCluster('app', { ...options, module }, defer);
