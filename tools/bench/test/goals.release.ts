@@ -50,6 +50,13 @@ describe('--goals', function () {
     expect(output).to.match(row('kvs with 16 KiB, concurrency 16', String.raw`[1-9]\d* / \d+`));
   });
 
+  it('gives a module on SQLite its binding', () => {
+    const module = fileURLToPath(new URL('../src/goals/apps/shop-sqlite.js', import.meta.url));
+    const args = [MAIN, ...BRIEFLY, '--module', module, '--concurrency', '4'];
+    const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+    expect(stdout, stderr).to.match(/^4 +app +\d/m);
+  });
+
   it('measures the floors', () => {
     expect(bench('--goals', 'floors', '--against', REPO)).to.include('| floor, writes/s, concurrency 256 |');
   });

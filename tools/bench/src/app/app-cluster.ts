@@ -1,10 +1,11 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { freePorts, makeDataFolder, prepareSqlite, ServerProcess, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import type { Cluster } from '../cluster/cluster.js';
 import { Servers } from '../cluster/servers.js';
 import { KvsCluster, type KvsClusterOptions, profileFile } from '../kvs/kvs-cluster.js';
+import { SQLITE_MARKER } from '../module/load.js';
 import { prepareModule } from '../module/prepare.js';
 import { profilingFlags } from '../profile/flags.js';
 import { bundleSqliteNode } from './bundle-sqlite-node.js';
@@ -30,9 +31,11 @@ export async function startApp(
   { data, profile, module, sqliteBundle, program: ownProgram, startOptions = {} }: AppClusterOptions,
   target: keyof typeof PROGRAMS = 'app',
 ): Promise<Cluster> {
-  if (target === 'sqlite') await prepareSqlite();
   if (module !== undefined && !prepared.has(module)) prepared.set(module, await prepareModule(module));
   const compiled = module === undefined ? undefined : prepared.get(module);
+  const isModuleInSqlite = compiled !== undefined && existsSync(path.join(compiled, SQLITE_MARKER));
+  if (target === 'sqlite' || isModuleInSqlite) await prepareSqlite();
+  const sqlite = isModuleInSqlite ? SQLITE_BINDING : undefined;
   const folder = makeDataFolder(data, 'app');
   const members = (await freePorts(3)).map((port, i) => ({ id: `n${i + 1}`, address: `ws://127.0.0.1:${port}` }));
   const addresses = JSON.stringify(Object.fromEntries(members.map(({ id, address }) => [id, address])));
@@ -48,7 +51,7 @@ export async function startApp(
       own,
       addresses,
       ...(target === 'sqlite' ? [SQLITE_BINDING, JSON.stringify(startOptions)] : []),
-      ...(target === 'app' ? [JSON.stringify(startOptions)] : []),
+      ...(target === 'app' ? [JSON.stringify({ sqlite, ...startOptions })] : []),
     ];
     const args = compiled === undefined ? node : ['--enable-source-maps', ...node, compiled];
     return ServerProcess.start(`app ${id}`, process.execPath, [...flags, ...args], `${own}.log`);

@@ -1,7 +1,7 @@
 import { cpSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { makeDataFolder, prepareSqlite, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { makeDataFolder } from '@lolraft/tool-process-kit';
 import { type Side, startCluster } from '../load/pairs.js';
 import { loadModule } from '../module/load.js';
 
@@ -28,13 +28,5 @@ export function moduleSide(name: string, checkout?: string): Side {
     await setup?.(client);
     let next = 0;
     return { name, cluster, needsWarmup: true, call: () => Promise.resolve(request(client, next++)) };
-  };
-}
-
-/** Like `moduleSide`, for an app on SQLite. All builds use the same binding. */
-export function sqliteSide(name: string, checkout?: string): Side {
-  return async (options, defer) => {
-    await prepareSqlite();
-    return moduleSide(name, checkout)({ ...options, startOptions: { sqlite: SQLITE_BINDING } }, defer);
   };
 }

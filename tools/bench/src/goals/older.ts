@@ -5,7 +5,7 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import { buildCommit, UsageError } from '@lolraft/tool-process-kit';
 import { type Side, targetSide } from '../load/pairs.js';
 import type { BenchOptions } from '../options.js';
-import { moduleSide, sqliteSide } from './module-side.js';
+import { moduleSide } from './module-side.js';
 
 interface OlderLoad {
   readonly name: string;
@@ -22,7 +22,7 @@ export async function olderCheckout(against: string): Promise<string> {
 }
 
 export function olderLoads(checkout: string): OlderLoad[] {
-  const app = (module: string, side = moduleSide): [Side, Side] => [side(module), side(module, checkout)];
+  const app = (module: string): [Side, Side] => [moduleSide(module), moduleSide(module, checkout)];
   const own = targetSide('kvs');
   const older: Side = (options, defer) => own({ ...options, kvs: path.join(checkout, 'apps/kvs/bin/kvs.cjs') }, defer);
   const [many, both] = [{ concurrency: [256] }, { concurrency: [256, 1] }];
@@ -31,8 +31,8 @@ export function olderLoads(checkout: string): OlderLoad[] {
     { name: 'realistic app with a log of calls', sides: app('shop'), load: many },
     { name: 'app with strings', sides: app('strings'), load: many },
     { name: 'reads of an app', sides: app('one-row'), load: { ...both, snapshots: 0 } },
-    { name: 'shop on SQLite', sides: app('shop-sqlite', sqliteSide), load: many },
-    { name: 'upsert on SQLite with a log of calls', sides: app('sql', sqliteSide), load: many },
+    { name: 'shop on SQLite', sides: app('shop-sqlite'), load: many },
+    { name: 'upsert on SQLite with a log of calls', sides: app('sql'), load: many },
     { name: 'writes of kvs', sides: [own, older], load: both },
     { name: 'reads of kvs', sides: [own, older], load: { ...many, reads: 1, snapshots: 0 } },
   ];

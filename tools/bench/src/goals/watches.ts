@@ -36,17 +36,14 @@ export function watchCosts(
 ): Promise<[WatchCosts, WatchCosts]> {
   return withCleanups(async (defer) => {
     const module = path.join(APPS, `${name}.js`);
-    const isSqlite = name === 'rooms-sqlite';
-    if (isSqlite) await prepareSqlite();
-    const startOptions = isSqlite ? { sqlite: SQLITE_BINDING } : {};
-    const { cluster, addresses } = await startCluster('app', { ...options, module, startOptions }, defer);
+    const { cluster, addresses } = await startCluster('app', { ...options, module }, defer);
     const seconds = options.rounds * options.duration;
     const beside = (others: number, warmup: number): Promise<WatchCosts> =>
       withCleanups(async (deferClient) => {
         const watches = await openWatches(addresses, others + 1, deferClient);
         await medianDelay(watches, warmup);
         const delay = await medianDelay(watches, seconds);
-        if (isSqlite) await pause(SETTLE_MS);
+        if (name === 'rooms-sqlite') await pause(SETTLE_MS);
         const runs = await Promise.all(cluster.nodes.map((node) => runsPerSecond(node, seconds)));
         return { delay, idleRuns: runs.reduce((a, b) => a + b) };
       });

@@ -2,7 +2,7 @@ import { prepareSqlite, SQLITE_BINDING, UsageError } from '@lolraft/tool-process
 import { failureText } from '../errors.js';
 import { etcdVersion } from '../etcd/etcd-cluster.js';
 import { etcdShopSide } from '../goals/etcd-shop.js';
-import { moduleSide, sqliteSide } from '../goals/module-side.js';
+import { moduleSide } from '../goals/module-side.js';
 import { olderCheckout, olderLoads } from '../goals/older.js';
 import { orders, upserts } from '../goals/postgres-loads.js';
 import { findPostgres, postgresSide, postgresVersion } from '../goals/postgres.js';
@@ -78,7 +78,7 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
   },
   scan: (options) => againstOlder('scans/s of 2,000 rows', 'scan', { ...shortened(options), concurrency: [2] }),
   strings: (options) => againstEtcd('app with strings', moduleSide('strings'), { ...options, concurrency: [256, 1] }),
-  sqlite: (options) => againstEtcd('app on SQLite', sqliteSide('sql-changes'), { ...options, concurrency: [256] }),
+  sqlite: (options) => againstEtcd('app on SQLite', moduleSide('sql-changes'), { ...options, concurrency: [256] }),
   kvs: (options) => againstEtcd('kvs', targetSide('kvs'), { ...options, concurrency: [256, 1] }),
   api: (options) => againstEtcd("kvs over etcd's API", targetSide('kvs-api'), { ...options, concurrency: [256] }),
   large: (options) =>
@@ -130,7 +130,7 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
       ['shop, against a sequence as counter', 'shop-sqlite', orders('sequence')],
       ['one upsert', 'sql-changes', upserts],
     ] as const) {
-      const sides: [Side, Side] = [sqliteSide(module), postgresSide(bin, load)];
+      const sides: [Side, Side] = [moduleSide(module), postgresSide(bin, load)];
       rows.push(...(await rates(titles, name, sides, { ...options, concurrency: [64] })));
     }
     return rows;
@@ -146,16 +146,10 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
     ];
   },
   async changes(options) {
-    await prepareSqlite();
     const rows: Row[] = [];
     for (const [module, what] of Object.entries({ shop: 'realistic app', drizzle: 'Drizzle', sql: 'plain SQL' })) {
       const sides = [moduleSide(`${module}-changes`), moduleSide(module)] as const;
-      const load = {
-        ...options,
-        concurrency: [256],
-        startOptions: module === 'shop' ? {} : { sqlite: SQLITE_BINDING },
-      };
-      for (const result of await compare(sides, load))
+      for (const result of await compare(sides, { ...options, concurrency: [256] }))
         rows.push({ titles: ['writes/s', 'changes', 'calls'], what, ...result });
     }
     return rows;
@@ -166,12 +160,10 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
       const sides: [Side, Side] = [moduleSide(module), moduleSide(`${module}-unlimited`)];
       return rates(titles, what, sides, { ...options, concurrency: [256, 1], ...load });
     };
-    await prepareSqlite();
-    const inSqlite = { snapshots: 0, concurrency: [16], startOptions: { sqlite: SQLITE_BINDING } };
     return [
       ...(await measure('writes', 'strings')),
       ...(await measure('reads', 'one-row', { snapshots: 0 })),
-      ...(await measure('1,000 rows of SQL', 'many-rows', inSqlite)),
+      ...(await measure('1,000 rows of SQL', 'many-rows', { snapshots: 0, concurrency: [16] })),
     ];
   },
   async archive(options) {

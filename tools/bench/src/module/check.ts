@@ -1,14 +1,17 @@
 // Loads a compiled module once, and exits with 1 if that fails. Argument: its folder.
+import { writeFileSync } from 'node:fs';
 import { register } from 'node:module';
+import path from 'node:path';
 import { failureText } from '../errors.js';
 import { guardRequire } from './guard-require.js';
-import { loadModule } from './load.js';
+import { loadModule, SQLITE_MARKER } from './load.js';
 
 register('./guard-hooks.js', import.meta.url);
 guardRequire();
 
 try {
-  await loadModule(process.argv[2] ?? '');
+  const folder = process.argv[2] ?? '';
+  if ((await loadModule(folder)).isInSqlite) writeFileSync(path.join(folder, SQLITE_MARKER), '');
   // The module may have started timers.
   process.exit(0);
 } catch (error) {

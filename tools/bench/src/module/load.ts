@@ -7,6 +7,7 @@ type Exports = Readonly<Record<string, unknown>>;
 
 /** A user's module, bound to the user's copy of lolraft. */
 export interface BenchModule {
+  readonly isInSqlite: boolean;
   readonly start: (options: { id: string; folder: string; members: Record<string, string> }) => Promise<unknown>;
   readonly connect: (addresses: readonly string[]) => { close(): Promise<void> };
   readonly setup: ((client: unknown) => unknown) | undefined;
@@ -14,6 +15,8 @@ export interface BenchModule {
 }
 
 const CLUSTER = 'bench';
+/** An empty file in the folder of a compiled module whose app is in SQLite. */
+export const SQLITE_MARKER = 'in-sqlite';
 
 function isObject(value: unknown): value is Exports {
   return typeof value === 'object' && value !== null;
@@ -44,6 +47,7 @@ export async function loadModule(folder: string): Promise<BenchModule> {
   if (typeof request !== 'function') throw invalid('"request": a function (client, n) that makes one request');
   if (setup !== undefined && typeof setup !== 'function') throw invalid('"setup" as a function, or not at all');
   return {
+    isInSqlite: isDeclaredApp(app) && 'database' in app.state,
     start: (options) =>
       isDeclaredApp(app) ? start({ ...options, app }) : start({ ...options, app, cluster: CLUSTER }),
     connect: (addresses) => (isDeclaredApp(app) ? connect(app, addresses) : connect(addresses, { cluster: CLUSTER })),
