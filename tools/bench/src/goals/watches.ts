@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { ends, prepareSqlite, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { ends } from '@lolraft/tool-process-kit';
 import { connect, type DeclaredClient } from 'lolraft';
 import type { ClusterNode } from '../cluster/cluster.js';
 import { BenchError } from '../errors.js';
