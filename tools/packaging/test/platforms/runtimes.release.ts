@@ -17,7 +17,7 @@ const RUNTIMES = [
   { name: 'Deno', module: 'deno', version: '2.9.6', run: 'deno run --allow-all' },
 ];
 const PACKAGES = ['lolraft', '@lolraft/snapshot-s3', '@lolraft/storage-rocksdb', '@lolraft/transport-grpc'];
-const BUCKETS = ['shop', 'shop-backups'];
+const BUCKETS = ['ledger', 'ledger-backups'];
 const credentials = { accessKeyId: 'testkey', secretAccessKey: 'testsecret' };
 
 /** The app that the README leaves to its reader. */
