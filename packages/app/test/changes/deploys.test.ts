@@ -133,6 +133,7 @@ describe('a deploy of an app that replicates changes', () => {
       await using cluster = await Cluster.of(build());
       await cluster.replace('n2', withMigrations({ good: ({ rows }) => rows.set(7, {}), bad }));
       await cluster.logged('the migration bad has failed');
+      await cluster.logged('repair the data, roll back, or correct the migration if no other cluster has applied it');
       expect(await cluster.client.commands.add({})).to.equal(1);
       await cluster.pass(500);
       expect((await cluster.client.status()).upgradeError)
