@@ -240,6 +240,8 @@ describe('raftctl app sql', function () {
     const [node] = await startNodes(1, { backup: { to } });
     await node!.commands.signUp('cy');
     await until(() => /^lol_archive_backup_timestamp_seconds \d/m.test(node!.metrics()), 'a backup');
+    const numbers = 'WITH RECURSIVE n(i) AS (SELECT 4 UNION ALL SELECT i + 1 FROM n WHERE i < 700)';
+    expect((await write(`${numbers} INSERT INTO orders SELECT i, 7, 'order ' || i FROM n`)).code).to.equal(0);
     const orders = 'SELECT * FROM orders';
     const original = await node!.queries.all(orders);
     expect((await write('DELETE FROM orders WHERE user = 7')).code).to.equal(0);
@@ -262,8 +264,15 @@ describe('raftctl app sql', function () {
     const steps = blocksOf('docs/runbooks/backup-and-restore.md').find(({ language }) => language === 'sh sqlite')!;
     const env = { RAFTCTL_ENDPOINTS: cluster.members['n1']! };
     const confirmed = steps.text.replace('--write', '--write --yes');
-    const { code, err } = await runShell(confirmed, cluster.folder, 60_000, env);
+    // A reused key makes the second of three parts fail. The operator corrects it, and repeats only the loop.
+    expect((await write("INSERT INTO orders VALUES (400, 8, 'reused key')")).code).to.equal(0);
+    const correction = "raftctl app sql --write --yes 'DELETE FROM orders WHERE id = 400'";
+    const loop = confirmed.slice(confirmed.indexOf('for part'));
+    const script = [confirmed, 'echo remaining: orders-*', correction, loop].join('\n');
+    const { code, out, err } = await runShell(script, cluster.folder, 60_000, env);
     expect(code, err).to.equal(0);
+    expect(err).to.include('UNIQUE');
+    expect(out).to.include('remaining: orders-ab orders-ac\n');
     expect(await node!.queries.all(orders)).to.deep.equal(original);
   });
 });
