@@ -12,12 +12,14 @@ describe('leases of a store with shards', function () {
   it('keep their keys in all shards while they are renewed, wherever keys and leases move, and delete them then', async () => {
     await using store = await ShardedStore.bootstrap(['n1', 'n2', 'n3'], 4);
     const { admin, client, fleet } = store;
-    const early = await client.leases.hold(5_000);
+    // A client gives up a lease if renewals fail for two thirds of its TTL. An election may take several seconds.
+    const ttl = 20_000;
+    const early = await client.leases.hold(ttl);
     await Promise.all(KEYS.map((key) => client.put(`${key}/early`, 'v', { lease: early })));
     await store.waitForShards(4);
-    const lease = await client.leases.hold(5_000);
+    const lease = await client.leases.hold(ttl);
     const short = await client.leases.grant(1_000);
-    const revoked = await client.leases.grant(60_000);
+    const revoked = await client.leases.grant(600_000);
     await Promise.all(
       KEYS.flatMap((key) => [
         client.put(`${key}/held`, 'v', { lease }),
@@ -44,13 +46,13 @@ describe('leases of a store with shards', function () {
     await admin.merge('m');
     await store.restart('n2');
     const begun = Date.now();
-    await until(() => Date.now() - begun > 6_000, 'longer than the leases live without a renewal');
-    expect([early.isAlive, lease.isAlive]).to.deep.equal([true, true]);
+    await until(() => Date.now() - begun > ttl + 1_000, 'longer than the leases live without a renewal', 2 * ttl);
+    for (const { signal } of [early, lease]) signal.throwIfAborted();
     expect(await present(client, '/held')).to.deep.equal(KEYS);
     expect(await present(client, '/early')).to.deep.equal(KEYS);
     const listed = [];
     for await (const one of client.leases.list()) listed.push([one.id, one.ttl, one.keys]);
-    const held = [early, lease].map(({ id, ttl }) => [id, ttl, KEYS.length]);
+    const held = [early, lease].map(({ id }) => [id, ttl, KEYS.length]);
     expect(listed).to.deep.equal(held.sort(([a = 0], [b = 0]) => a - b));
     const keys = [];
     for await (const key of client.leases.keys(lease.id)) keys.push(Buffer.from(key).toString());
