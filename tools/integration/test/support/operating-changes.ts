@@ -31,7 +31,9 @@ export function notes(kind: string, migrations?: string[], more: object = {}) {
   const each = <T>(make: (name: string) => T) =>
     Object.fromEntries(migrations?.map((name) => [name, make(name)]) ?? []);
   const tableOf = (name: string): string => (name === 'bad' ? 'missing' : 'rows');
-  const sql = migrations && { schema: SCHEMA, ...each((name) => `UPDATE ${tableOf(name)} SET value = 2 * value`) };
+  // The SQL contains the migration's name, because equal SQL under another name counts as a rename.
+  const update = (name: string): string => `UPDATE ${tableOf(name)} SET value = 2 * value WHERE '${name}' IS NOT NULL`;
+  const sql = migrations && { schema: SCHEMA, ...each(update) };
   const options: object = {
     ...(migrations && { replicate: 'changes' }),
     ...(kind === 'SQLite'
