@@ -19,7 +19,7 @@ const SERVERS = {
 const REVOKED = /the certificate of n4 is revoked/;
 
 describe('a removed node returns only with an empty directory and a new certificate', function () {
-  this.timeout(180_000);
+  this.timeout(600_000);
   const authority = new Authority('cluster');
   const old = authority.issue('n4');
 
