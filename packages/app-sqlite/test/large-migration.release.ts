@@ -73,11 +73,13 @@ describe('a large migration of SQLite on three nodes', function () {
       cluster.spawn(id, BINDING, undefined, migrations);
     await Promise.all(IDS.map((id) => spawn(id, OLD)));
     await fill(cluster, 400_000);
-    for (const fragments of [0n, 1n]) {
-      await cluster.stop('n1');
-      await spawn('n1', NEW);
-      await until(() => isMigrating(cluster, 'n1', fragments), 'n1 migrates', TIMEOUT);
-    }
+    await cluster.stop('n1');
+    await spawn('n1', NEW);
+    await until(() => isMigrating(cluster, 'n1', 0n), 'n1 runs its trial', TIMEOUT);
+    await cluster.stop('n1');
+    await spawn('n1', NEW);
+    // The leader commits its trial, so only a follower replays the stored fragment.
+    await until(() => isMigrating(cluster, 'n2', 1n), 'n2 applies the migration', TIMEOUT);
     await Promise.all(IDS.map((id) => cluster.stop(id)));
     // The entry is committed, so the old build must apply it.
     for (const node of await Promise.all(IDS.map((id) => cluster.start(id, {}, changesApp(OLD)))))
