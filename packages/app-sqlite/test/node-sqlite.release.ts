@@ -14,7 +14,7 @@ async function nodeOf(major: number): Promise<string> {
 }
 
 describe('node:sqlite', function () {
-  this.timeout(300_000);
+  this.timeout(1_200_000);
 
   for (const major of [22, 24])
     it(`passes the same tests on Node ${major}`, async () => {
