@@ -99,7 +99,13 @@ export const CHANGES: readonly Mutant[] = [
     '&& !isUnchanged(row, key)',
     '&& wasPart && !isUnchanged(row, key)',
   ),
-  app('failed-build-keeps-the-lead', FITS, 'changes/deploy', 'isBlocked(this.#host.clock) ?', 'isStuck ?'),
+  app(
+    'failed-build-keeps-the-lead',
+    FITS,
+    'changes/deploy',
+    'isBlocked(this.#host.clock) ?',
+    "isBlocked(this.#host.clock) && this.#stage === 'stuck' ?",
+  ),
   app('priority-outranks-migrations', FITS, 'changes/deploy', 'compareBuilds(voter, own) <= 0 && ', ''),
   app(
     'unfinished-migration-repeats-at-once',
