@@ -104,6 +104,16 @@ describe('a deploy of an app that replicates changes', () => {
     expect((await cluster.client.status()).migrations).to.deep.equal(['initial', 'b', 'a']);
   });
 
+  it('refuses a query on a node whose migration is pending', async () => {
+    await using cluster = await Cluster.of(build());
+    await cluster.replace('n2', build('a'));
+    await cluster.until(() => cluster.problem('n2')?.includes('the migration a is pending'), 'n2 has the old state');
+    const query = () => cluster.node('n2').replica.requests.query(request('query', 'ran')) as Uint8Array;
+    expect(thrown(query).code).to.equal('UNAVAILABLE');
+    await cluster.ready('n2');
+    expect(decodeResult(query())).to.deep.equal(['a']);
+  });
+
   it('migrates rows and tasks in many fragments', async () => {
     await using cluster = await Cluster.of(build());
     await cluster.client.commands.later(['add', {}]);
