@@ -195,6 +195,18 @@ describe('a node that receives untrusted input', () => {
     expect(node.refused.filter((line) => line.includes('took too long'))).to.have.length.of.at.least(3);
   });
 
+  it('enforces the handshake timeout on a stream whose connection is admitted', async () => {
+    await restart({ timings: { handshakeTimeout: 2_000, keepAlive: { interval: 60_000, timeout: 120_000 } } });
+    const peer = await Raw.peer(node.target);
+    raws.push(peer);
+    const silent = peer.stranger.link['connect']!();
+    let hasEnded = false;
+    silent.on('error', () => undefined).on('status', () => (hasEnded = true));
+    silent.resume();
+    await until(() => hasEnded, 'the stream is cut');
+    expect(node.refused[0]).to.equal('the handshake took too long');
+  });
+
   it('detects a silent peer whose connection is still open', async () => {
     await restart({ timings: { keepAlive: { interval: 50, timeout: 400 } } });
     const raw = await Raw.peer(node.target);
