@@ -196,6 +196,7 @@ describe('a node that receives untrusted input', () => {
   });
 
   it('enforces the handshake timeout on a stream whose connection is admitted', async () => {
+    // The peer must complete its own handshake in time. It answers no pings, so the keep-alive must not close it.
     await restart({ timings: { handshakeTimeout: 2_000, keepAlive: { interval: 60_000, timeout: 120_000 } } });
     const peer = await Raw.peer(node.target);
     raws.push(peer);
