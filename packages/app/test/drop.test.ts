@@ -2,7 +2,7 @@ import { expect } from 'chai';
 import { defineApp, effect } from '../src/index.js';
 import { decodeMessage, encodeMessage } from '../src/machine/messages.js';
 import { mergePages } from '../src/task-list.js';
-import { AppCluster } from './support/cluster.js';
+import { AppCluster, ONCE } from './support/cluster.js';
 import { rejection, TestLog } from './support/log.js';
 
 const app = defineApp({
@@ -35,7 +35,7 @@ describe('the cluster version', () => {
     const [follower] = cluster.others(await cluster.leader());
     await cluster.stop(follower!.id);
     await cluster.pass(100);
-    const refused = await rejection(client.drop(key, { timeout: 900 }));
+    const refused = await rejection(client.drop(key, ONCE));
     expect(refused.message).to.include('needs cluster version 7').and.include(follower!.id);
     await cluster.start([follower!.id]);
     await client.drop(key);
@@ -48,7 +48,7 @@ describe('the cluster version', () => {
     const [follower] = cluster.others(await cluster.leader());
     await cluster.stop(follower!.id);
     await cluster.pass(100);
-    const refused = await rejection(client.commands.sync('a', { timeout: 900 }));
+    const refused = await rejection(client.commands.sync('a', ONCE));
     expect(refused.message).to.include('an ordering key needs cluster version 7');
     await client.commands.later('b');
     await cluster.pass(6_000);

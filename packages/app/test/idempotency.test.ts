@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { AppError, defineApp, type IdempotencyOptions } from '../src/index.js';
 import { encodeMessage } from '../src/machine/messages.js';
 import { encode } from '../src/state/codec.js';
-import { AppCluster, HOUR } from './support/cluster.js';
+import { AppCluster, HOUR, ONCE } from './support/cluster.js';
 import { TestLog, thrown } from './support/log.js';
 
 const schema = (validate: (value: unknown) => unknown) =>
@@ -198,8 +198,8 @@ describe('an idempotency key', () => {
     const { machine } = cluster.node('n1').replica;
     machine.meta = { ...machine.meta, mayRaise: undefined, inputKeys: undefined };
     await cluster.stop('n3');
-    const add = () => cluster.client.commands.add(undefined, { idempotencyKey: 'a', timeout: 1_000 });
-    await rejects(add(), { appCode: 'VERSION_PENDING', message: /needs cluster version 7.*n3 is not connected/ });
+    const add = (options = {}) => cluster.client.commands.add(undefined, { idempotencyKey: 'a', ...options });
+    await rejects(add(ONCE), { appCode: 'VERSION_PENDING', message: /needs cluster version 7.*n3 is not connected/ });
     await cluster.start(['n3']);
     await cluster.makeLeader('n3');
     expect(await add()).to.equal(2);

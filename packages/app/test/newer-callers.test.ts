@@ -5,7 +5,7 @@ import { Caller } from '../src/client/caller.js';
 import { versionOf } from '../src/define-app.js';
 import { defineApp, Table } from '../src/index.js';
 import { decodeMessage, encodeMessage, type Request } from '../src/machine/messages.js';
-import { AppCluster } from './support/cluster.js';
+import { AppCluster, ONCE } from './support/cluster.js';
 import { rejection, thrown } from './support/log.js';
 
 const first = defineApp({
@@ -29,13 +29,12 @@ describe('a caller with waitForVersion', () => {
     await cluster.start();
     await cluster.client.commands.reply({ text: 'a' }, { idempotencyKey: 'a' });
     const { commands, queries, watch } = cluster.clientOf(second);
-    const once = { timeout: 700 };
     for (const id of ['n1', 'n2', 'n3']) {
       await cluster.makeLeader('n1');
       await cluster.clientOf(second).status();
       for (const call of [
-        () => commands.reply(REPLY, { ...once, idempotencyKey: 'b' }),
-        () => queries.all(undefined, once),
+        () => commands.reply(REPLY, { ...ONCE, idempotencyKey: 'b' }),
+        () => queries.all(undefined, ONCE),
       ])
         expect((await rejection(call())).message).to.include('the caller waits for version 2');
       await cluster.replace(id, second);

@@ -1,11 +1,11 @@
-import { nodeId, unwrapResponse } from '@lolraft/raft-core';
+import { type AppError, nodeId, unwrapResponse } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { z } from 'zod';
 import { type Context, type DeclaredApp, defineApp, type Migration, Table } from '../../src/index.js';
 import type { LeaderEvaluator } from '../../src/changes/evaluator.js';
 import { encodeMessage } from '../../src/machine/messages.js';
 import { decodeResult } from '../../src/machine/response.js';
-import { AppCluster, MINUTE } from '../support/cluster.js';
+import { AppCluster, MINUTE, ONCE } from '../support/cluster.js';
 import { rejection, thrown } from '../support/log.js';
 
 const state = () => ({ ran: [] as string[], rows: new Table<number, object>() });
@@ -28,8 +28,6 @@ const build = (...names: string[]) =>
 const withSchema = (add: z.ZodType<object, object>) => defineApp({ ...parts, replicate: 'changes', input: { add } });
 const request = (type: string, name: string, input = '') =>
   encodeMessage({ type, app: 'desk', cluster: 'desk', version: 1, name }, input);
-/** Too short for a retry. */
-const ONCE = { timeout: 700 };
 
 class Cluster<A extends DeclaredApp> extends AppCluster<A> {
   static async of<A extends DeclaredApp>(app: A): Promise<Cluster<A>> {
@@ -226,7 +224,13 @@ describe('a deploy of an app that replicates changes', () => {
     await cluster.node('n1').group.changeMembership([{ type: 'prioritize', id: nodeId('n1'), priority: 5 }]);
     await cluster.deploy(next, ['n2']);
     await cluster.deploy(build(), ['n3']);
-    expect(await cluster.clientOf(next).commands.other({})).to.equal(1);
+    const caller = cluster.clientOf(next);
+    const call = () =>
+      caller.commands.other({}, ONCE).catch((error: unknown) => {
+        if ((error as AppError).appCode !== 'VERSION_PENDING') throw error;
+        return undefined;
+      });
+    expect(await cluster.until(call, 'the newer build leads', 10_000)).to.equal(1);
     const { term } = cluster.node('n2').group.status();
     await cluster.pass(MINUTE / 2);
     expect(cluster.node('n2').group.status()).to.include({ term, role: 'leader' });

@@ -18,6 +18,11 @@ import { decodeMessage, encodeMessage, type Entry } from '../../src/machine/mess
 
 export const MINUTE = 60_000;
 export const HOUR = 60 * MINUTE;
+/**
+ * Options for a call that may get `VERSION_PENDING`. The timeout is too short for a retry, which would wait on the
+ * system clock while the virtual clock skips ahead by any amount.
+ */
+export const ONCE = { timeout: 700 };
 
 interface Node {
   readonly id: string;
