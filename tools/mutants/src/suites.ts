@@ -358,7 +358,9 @@ export class Tests implements Suite {
     });
     if (failed === undefined) this.#green.add(key);
     // A hook has no duration of its own, so the longest one stands in for it.
-    return { failure: failed?.message, milliseconds: durations.get(kill.title) ?? Math.max(...durations.values()) };
+    // The whole file has run, so the failing test may be another than the killing one.
+    const failure = failed && `${failed.kill.title}: ${failed.message}`;
+    return { failure, milliseconds: durations.get(kill.title) ?? Math.max(...durations.values()) };
   }
 
   #file(project: string, test: string): string {
