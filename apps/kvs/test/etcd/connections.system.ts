@@ -5,7 +5,8 @@ import { connect, type Socket } from 'node:net';
 import { PREFACE } from '../../src/api/http2/frames.js';
 import { PROGRAM } from '../support/program.js';
 
-const OPEN_FILES = 256;
+/** Under coverage the program is not bundled, and Node opens several hundred of its modules at once. */
+const OPEN_FILES = 1_024;
 
 describe("the connections of etcd's port", () => {
   it('take at most a quarter of the open files', async function () {
