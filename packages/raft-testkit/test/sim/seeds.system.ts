@@ -65,6 +65,10 @@ describe('random clusters under random faults', () => {
     await passAsFound(24_488);
   }).timeout(300_000);
 
+  it('do not renew a member again whose renewal has timed out, and has given the new disk a seat', async () => {
+    await pass(184_936_131);
+  }).timeout(300_000);
+
   // By time and not by number, so that a slow machine does not take longer.
   it('fresh seeds, for as long as there is time', async () => {
     const end = performance.now() + FRESH_MS;

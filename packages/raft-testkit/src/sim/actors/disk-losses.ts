@@ -242,8 +242,9 @@ export class DiskLosses {
     }
     const { configuration, index } = state.configurations.current;
     const member = findMember(configuration, node.id);
-    // No renewal is needed if the node is not a member, has no seat, or already has a seat for the new disk.
-    if ((member?.store === undefined || member.store === node.disk.store) && index <= state.commitIndex) {
+    // No renewal is needed if the node is not a member, or has no seat. If the new disk has a seat, committed or not, a
+    // renewal would declare that disk lost too.
+    if (member?.store === undefined ? index <= state.commitIndex : member.store === node.disk.store) {
       this.#replace(node, group + 1);
       return;
     }
