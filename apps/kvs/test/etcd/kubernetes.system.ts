@@ -12,6 +12,11 @@ import { PROGRAM } from '../support/program.js';
 const MODULE = 'k8s.io/apiserver@v0.37.2';
 /** The packages whose tests start etcd. */
 const PACKAGES = ['pkg/storage/etcd3', 'pkg/storage/storagebackend/factory', 'pkg/storage/cacher'] as const;
+/**
+ * This test of Kubernetes uses a mock instead of etcd. It panics if its cache is ready for a moment, which ends the
+ * tests of its package.
+ */
+const SKIPPED = '^TestWatchNotHangingOnStartupFailure$';
 const SERVER = fileURLToPath(new URL('../../../test/etcd/programs/kubernetes/testserver.go', import.meta.url));
 const DOCUMENT = new URL('../../../../../docs/reference/etcd.md', import.meta.url);
 
@@ -46,9 +51,9 @@ function adapt(module: string, copy: string): void {
     if (name.endsWith('.go') && name !== 'apf_context.go') rmSync(path.join(flowControl, name));
 }
 
-/** Runs all tests. A test with subtests counts only if it fails by itself. */
+/** Runs the tests. A test with subtests counts only if it fails by itself. */
 async function run(folder: string): Promise<Outcome> {
-  const flags = ['-json', '-p', '1', '-vet=off', '-count', '1', '-timeout', '60m'];
+  const flags = ['-json', '-p', '1', '-vet=off', '-count', '1', '-timeout', '60m', '-skip', SKIPPED];
   const child = spawn('go', ['test', ...flags, ...PACKAGES.map((name) => `./${name}`)], {
     cwd: folder,
     env: { ...process.env, KVS_PROGRAM: PROGRAM },
