@@ -357,9 +357,9 @@ export class Tests implements Suite {
       onDuration: (title, milliseconds) => durations.set(title, Math.max(milliseconds, durations.get(title) ?? 0)),
     });
     if (failed === undefined) this.#green.add(key);
-    // A hook has no duration of its own, so the longest one stands in for it.
     // The whole file has run, so the failing test may be another than the killing one.
     const failure = failed && `${failed.kill.title}: ${failed.message}`;
+    // A hook has no duration of its own, so the longest one stands in for it.
     return { failure, milliseconds: durations.get(kill.title) ?? Math.max(...durations.values()) };
   }
 
