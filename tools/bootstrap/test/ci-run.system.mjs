@@ -151,8 +151,11 @@ describe('.ci/run', () => {
     expect(run([]).output).to.include('Ceph listens');
   });
 
+  /** Waits until `timeout` sleeps. At a signal right after its fork, it exits and leaves its child running. */
+  const AWAIT_TIMEOUT = 'until [ "$(cut -d " " -f 3 /proc/$PPID/stat)" = S ]; do :; done';
   // The shell of the step stands for npm, which passes no signal on to the test runner. `sleep` stands for that.
-  const hangingTests = (action) => `if [ "$*" = 'npm --silent test' ]; then sleep 1000 & ${action}; wait; fi`;
+  const hangingTests = (action) =>
+    `if [ "$*" = 'npm --silent test' ]; then ${AWAIT_TIMEOUT}; sleep 1000 & ${action}; wait; fi`;
   /** `setsid` gives the script a session and a process group with its own id. */
   const SCRIPT_ID = '$(cut -d " " -f 6 /proc/$$/stat)';
 
