@@ -26,8 +26,7 @@ describe('a wrong certificate', () => {
     process.emit('SIGHUP');
   }
 
-  /** Starts three nodes with the files that were published, and waits until they are healthy. */
-  async function startCluster() {
+  it('shows in the status with its remedy, until it is replaced', async () => {
     const members = await freeMembers(IDS);
     for (const id of IDS) members[id] = members[id]!.replace('ws:', 'wss:');
     const endpoints = Object.values(members);
@@ -37,8 +36,11 @@ describe('a wrong certificate', () => {
         await start({ ...nodes.options(id), app, members, tlsCert, tlsKey, tlsCa, endOnSignals: true, ...more }),
       );
     };
+    const first = known.issue('n3', 1, new Date(Date.now() - 60_000));
+    for (const id of IDS) publish(id, { ...known.issue(id), ca: known.cert });
     const running = await Promise.all(IDS.map((id) => run(id)));
     const transport = new WsClientTransport({ tls: { ca } });
+    await using client = new RaftClient({ endpoints, transport });
     const find = async () => {
       // Only a new connection checks the certificate.
       await using fresh = new RaftClient({ endpoints, transport });
@@ -51,12 +53,6 @@ describe('a wrong certificate', () => {
         line.source,
       );
     await until(isHealthy, 'it is healthy');
-    return { members, endpoints, transport, running, run, find, isHealthy, shows };
-  }
-
-  it('shows in the status with its remedy, until all nodes trust it', async () => {
-    for (const id of IDS) publish(id, { ...known.issue(id), ca: known.cert });
-    const { find, isHealthy, shows } = await startCluster();
 
     publish('n3', known.issue('n2'));
     await shows(/n3: tlsCert is not for URI:lol:\/\/node\/n3/);
@@ -69,14 +65,6 @@ describe('a wrong certificate', () => {
     expect(IDS.filter((id) => stopObstacle(found, id) === undefined)).to.deep.equal([]);
     for (const id of IDS) publish(id, { ca });
     await until(isHealthy, 'all trust both authorities');
-  });
-
-  // This needs a new cluster: an earlier reload may still be dialling, and a reload misses a handshake in progress.
-  it('shows in the status with its remedy, until it is replaced', async () => {
-    const first = known.issue('n3', 1, new Date(Date.now() - 60_000));
-    for (const id of IDS) publish(id, { ...(id === 'n3' ? other : known).issue(id), ca });
-    const { members, endpoints, transport, running, run, find, shows } = await startCluster();
-    await using client = new RaftClient({ endpoints, transport });
 
     publish('n1', { ca: known.cert });
     await shows(/n1: new connections to n3 fail on a certificate/);

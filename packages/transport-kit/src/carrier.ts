@@ -1,3 +1,4 @@
+import type { Server } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import type { LocalIdentity, TransportHandlers } from '@lolraft/raft-core';
 import type { ThreadCall, ThreadMethod } from '@lolraft/raft-core/internal';
@@ -53,6 +54,8 @@ export interface ListenerContext {
   onRefused(reason: string, remote: string): void;
   /** @internal For a listener that is bound to another host than that of `listen`. */
   warnIfExposed?(host: string): void;
+  /** @internal See `Renewals.watch`. */
+  watchTls?(server: Server): () => void;
 }
 
 /** The listening side of a carrier. */

@@ -234,6 +234,7 @@ export class FrameTransport implements Transport {
       onClient: (channel) => this.#onClient(handlers, channel),
       onRefused: (reason, remote) => handlers.onRefused(reason, remote),
       warnIfExposed: (host) => this.#warnIfExposed(host),
+      watchTls: (server) => this.#renewals.watch(server),
     });
     this.#listener = listener;
     this.#peers = new Peers(this.#linkContext(identity, handlers, now), this.#flusher);

@@ -23,6 +23,7 @@ export class OwnServer implements UpgradeSource {
     const http = { maxHeaderSize: MAX_HEADER_BYTES, headersTimeout: 0, requestTimeout: 0 };
     this.#tlsServer = tls === undefined ? undefined : createTlsServer({ ...http, ...serverTls(tls) });
     this.#server = this.#tlsServer ?? createServer(http);
+    if (this.#tlsServer !== undefined) context.watchTls?.(this.#tlsServer);
     this.#server.on('connection', (socket: Socket) => events.onConnection(socket));
     this.#server.on('request', (request, response) => this.#onRequest(request, response));
     this.#server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) =>

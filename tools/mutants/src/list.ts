@@ -16,6 +16,7 @@ import { FORWARDING, LEASES } from './lists/consensus/leases.js';
 import { BRIDGE } from './lists/apps/bridge.js';
 import { GRPC } from './lists/adapters/grpc.js';
 import { LISTENERS } from './lists/adapters/listeners.js';
+import { RELOADS } from './lists/adapters/reloads.js';
 import { CLIENT, WIRE, WS } from './lists/adapters/network.js';
 import { LIVE_QUERIES } from './lists/apps/live-queries.js';
 import { TRACING } from './lists/apps/tracing.js';
@@ -93,6 +94,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...WS,
   ...GRPC,
   ...LISTENERS,
+  ...RELOADS,
   ...CLIENT,
   ...SECURITY,
   ...SERVICES,

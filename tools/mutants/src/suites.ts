@@ -92,6 +92,7 @@ const OPERATING_CHANGES: Stage = {
   only: /^operating-changes\b/,
   sources: /\/(restore-plan|log-skip)/,
 };
+const RELOAD: Stage = { project: 'tools/integration', only: /^reload-in-handshake\b/ };
 const KIT: Stage = { project: 'packages/transport-kit' };
 const WS: Stage = { project: 'packages/transport-ws', except: /^broken-variants\b/ };
 /** The conformance suite runs last: it is slowest, and mostly finds faults in code that the transports share. */
@@ -140,12 +141,13 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/data-directory': [{ project: 'packages/data-directory' }],
   'packages/transport-kit': [
     { project: 'packages/lolraft', only: /^declared\/async-context\b/, sources: /\/local-channel/ },
+    { ...RELOAD, sources: /\/(peer-link|frame-transport|tls)\.ts$/ },
     KIT,
     { project: 'tools/integration', only: /^security\./, sources: /\/gate\.ts$/ },
     WS,
   ],
-  'packages/transport-ws': [WS],
-  'packages/transport-grpc': GRPC,
+  'packages/transport-ws': [{ ...RELOAD, sources: /\/(own|mounted)-server\.ts$/ }, WS],
+  'packages/transport-grpc': [{ ...RELOAD, sources: /\/listener\.ts$/ }, ...GRPC],
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
     OPERATOR_SQL,

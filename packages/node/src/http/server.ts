@@ -121,6 +121,7 @@ export class HttpServer implements AsyncDisposable {
           );
     if (onHttp2 !== undefined) divertHttp2(this.#server, (socket) => onHttp2(socket, this.#drains.get(socket)));
     this.#renewals = new Renewals(tls);
+    if (this.#isTls) this.#renewals.watch(this.#server);
     this.#server.prependListener('secureConnection', (socket: Socket) => {
       const drain = new AbortController();
       this.#drains.set(socket, drain.signal);

@@ -289,6 +289,19 @@ describe('the HTTP server', () => {
       expect(drain?.aborted).to.equal(true);
     });
 
+    it('drains a connection whose handshake was in progress at a renewal', async () => {
+      let drain: AbortSignal | undefined;
+      const url = await start([whoami], { tls: own, onHttp2: (_socket, signal) => (drain = signal) });
+      const socket = connect(Number(new URL(url).port), '127.0.0.1');
+      await once(socket, 'connect');
+      // The server accepts connections in order, so it has the first one too.
+      await sendRequest(url);
+      server?.renewTls(new Authority('another').issue('server'));
+      const secured = connectTls({ socket, host: '127.0.0.1', ca: authority.cert, ALPNProtocols: ['h2'] });
+      await once(secured, 'secureConnect');
+      await until(() => drain?.aborted === true, 'it is drained').finally(() => secured.destroy());
+    });
+
     it('requires client certificates from its CA, and identifies the client', async () => {
       const url = await start([whoami], { tls: { ...own, ca: authority.cert, requireCertificate: true } });
       expect(await sendRequest(url, authority.issue('caller'))).to.equal('caller');

@@ -105,6 +105,9 @@ export class GrpcListener implements CarrierListener {
         { ...serverTls(tls), noDelay: true, ALPNProtocols: ['h2'] },
         (socket: TLSSocket) => this.#inject(socket),
       );
+      // The transport renews the connections of peers, and this listener those of plain gRPC clients.
+      context.watchTls?.(listener);
+      this.#renewals.watch(listener);
       listener.on('connection', (socket: Socket) => this.#onConnection(socket));
       listener.on('tlsClientError', (error: Error, socket: Socket) => {
         // Report malformed handshakes, but not port scans or reset connections.

@@ -10,6 +10,8 @@ export interface ChannelSecurity {
   readonly certificate: PeerCertificate | undefined;
   /** When the first certificate of either side expires, or an authority of the remote one. Milliseconds since 1970. */
   readonly expires?: number;
+  /** @internal The `remoteOf` its socket. */
+  readonly remote?: string;
 }
 
 /** The events of a channel. Of its methods, only `close` and `terminate` may emit them synchronously. */

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 
-/** The remote address of a socket, for messages. */
+/** The remote address of a socket, with its port. */
 export function remoteOf(socket: Socket): string {
   const { remoteAddress, remotePort } = socket;
   if (remoteAddress === undefined) return 'a closed socket';

@@ -99,6 +99,8 @@ export class PeerLink implements PeerSessionEvents {
   #responder: PeerIdentity | undefined;
   #dial: Dial | undefined;
   #dialledAt = 0;
+  /** The generation of the certificates when the latest dial began. */
+  #dialledIn: number | undefined;
   #retry: NodeJS.Timeout | undefined;
   /** The connection that messages are sent on. */
   #primary: PeerSession | undefined;
@@ -190,6 +192,7 @@ export class PeerLink implements PeerSessionEvents {
       ...(this.#addresses.indicatesMove(address) ? { dialledAddress: address } : undefined),
     };
     this.#dialledAt = this.#context.now();
+    this.#dialledIn = this.#context.renewals?.generation;
     try {
       this.#dial = this.#context.dial(address, hello, {
         onAccepted: (connection, reply) => this.#onAccepted(address, connection, reply),
@@ -346,9 +349,10 @@ export class PeerLink implements PeerSessionEvents {
   // Choosing the primary connection
 
   #establish(session: PeerSession): void {
-    this.#context.renewals?.add(session.connection.channel, () => {
+    const renew = (): void => {
       if (session === this.#primary) this.#connect();
-    });
+    };
+    this.#context.renewals?.add(session.connection.channel, renew, session.outgoing ? this.#dialledIn : undefined);
     clearTimeout(this.#retry);
     this.#retry = undefined;
     const current = this.#primary;

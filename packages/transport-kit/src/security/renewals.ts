@@ -1,4 +1,6 @@
-import type { Socket } from 'node:net';
+import type { Server, Socket } from 'node:net';
+import type { ChannelSecurity } from '../connection/channel.js';
+import { remoteOf } from '../connection/remote.js';
 import { type ClientTlsOptions, pemText, securityOf } from './tls.js';
 
 /** A connection ends this much before its certificate, so that no call on it is refused as unauthenticated. */
@@ -21,7 +23,7 @@ function atDate(date: number, callback: () => void): () => void {
 
 /** A `Channel`, or a socket. */
 interface Secured {
-  readonly security: { readonly expires?: number } | undefined;
+  readonly security: Pick<ChannelSecurity, 'expires' | 'remote'> | undefined;
   readonly ended: Promise<unknown>;
 }
 
@@ -34,12 +36,17 @@ export function endAtExpiry({ security, ended }: Secured, end: () => void): void
  * Says when the TLS connections of a client or server are to be replaced, since a connection keeps the certificates of
  * its handshake. That is after a reload, and when half of the time until their expiry has passed: the other side may
  * have reloaded, and cannot say so.
+ *
+ * A connection has the certificates of the moment when it was dialled or accepted, however late its handshake ends. So
+ * a dialler passes the `generation` of that moment to `add`, and a server is passed to `watch`.
  */
 export class Renewals {
   /** The number of reloads that have changed a certificate. */
   generation = 0;
   #certificates: string;
   readonly #onReload = new Set<() => void>();
+  /** The open connections of the watched servers, by remote address, which a TLS socket shares with its TCP socket. */
+  readonly #accepted = new Map<string | undefined, { readonly generation: number }>();
 
   constructor(tls: Certificates | undefined) {
     this.#certificates = textOf(tls);
@@ -52,13 +59,27 @@ export class Renewals {
     for (const listener of this.#onReload) listener();
   }
 
+  /** Records the generation in which a TLS server accepts each connection. Returns the function that ends that. */
+  watch(server: Server): () => void {
+    const onConnection = (socket: Socket): void => {
+      const [remote, accepted] = [remoteOf(socket), { generation: this.generation }];
+      this.#accepted.set(remote, accepted);
+      // An address can be reused before the `close` event of its previous socket.
+      socket.once('close', () => this.#accepted.get(remote) === accepted && this.#accepted.delete(remote));
+    };
+    server.on('connection', onConnection);
+    return () => void server.off('connection', onConnection);
+  }
+
   /**
    * Calls `renew` when the connection is due, and again with growing pauses until it has ended.
-   * @param generation Its value when the dial began.
+   * @param dialledIn The generation when the dial began; undefined for an incoming connection.
    */
-  add({ security, ended }: Secured, renew: () => void, generation = this.generation): void {
+  add({ security, ended }: Secured, renew: () => void, dialledIn?: number): void {
     const expires = security?.expires;
     if (expires === undefined) return;
+    // The listener of a user's own carrier is not watched.
+    const generation = dialledIn ?? this.#accepted.get(security?.remote)?.generation ?? this.generation;
     let cancel: (() => void) | undefined;
     const schedule = (limit: number): void => {
       cancel?.();

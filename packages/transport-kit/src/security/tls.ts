@@ -12,6 +12,7 @@ import {
   type TlsOptions as TlsServerOptions,
 } from 'node:tls';
 import type { ChannelSecurity } from '../connection/channel.js';
+import { remoteOf } from '../connection/remote.js';
 import { namesOf } from './certificate-names.js';
 import { DEFAULT_NODE_NAME, NodeName } from './node-name.js';
 
@@ -193,6 +194,9 @@ export function securityOf(socket: Socket): ChannelSecurity | undefined {
     certificate: Object.keys({ ...certificate }).length > 0 ? certificate : undefined,
     get expires() {
       return expiryOf(socket);
+    },
+    get remote() {
+      return remoteOf(socket);
     },
   };
 }

@@ -26,6 +26,7 @@ export class MountedServer implements UpgradeSource {
   #tls: TlsOptions | undefined;
   #listenTimer: NodeJS.Timeout | undefined;
   #unmount: (() => void) | undefined;
+  #unwatch: (() => void) | undefined;
   #claim: Server | undefined;
   #isClosed = false;
 
@@ -50,6 +51,7 @@ export class MountedServer implements UpgradeSource {
       return 0;
     }
     this.#unmount = divertUpgrades(this.#server, (request, socket, head) => this.#onUpgrade(request, socket, head));
+    if (this.#tls !== undefined) this.#unwatch = this.#context.watchTls?.(this.#server);
     this.#server.on('listening', this.#warnIfExposed);
     this.#warnIfExposed();
     this.#listenTimer = setTimeout(() => {
@@ -85,6 +87,7 @@ export class MountedServer implements UpgradeSource {
     this.#claim?.close();
     clearTimeout(this.#listenTimer);
     this.#unmount?.();
+    this.#unwatch?.();
     this.#server.off('listening', this.#warnIfExposed);
     await Promise.all(this.#ends);
   }
