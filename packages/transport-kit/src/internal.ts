@@ -3,6 +3,7 @@ export { certificateEnd, expiryWarning } from './security/expiry.js';
 export { appendLine, appendMadeLine, decodeText, fileNamed, readPemFile, readTextFile } from './security/text-file.js';
 export { certificatesIn, identifiesMembers, lostNodeName, trustOptions } from './security/tls.js';
 export { Renewals } from './security/renewals.js';
+export { signatureSync } from './security/watched-files.js';
 export { revocationCheck } from './security/revocation.js';
 export { encodeEarlyCalls, encodeFirstFrames } from './client/early-calls.js';
 export type { CarrierCall } from './carrier.js';

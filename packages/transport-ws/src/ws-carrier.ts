@@ -12,6 +12,7 @@ import { parseAddress } from './address.js';
 import { Listener } from './listener.js';
 import { prepareCall } from './thread-call.js';
 import type { Mount } from './mount/mounted-server.js';
+import { renewServer } from './mount/renew-server.js';
 import { WsOpening } from './ws-opening.js';
 
 export interface WsCarrierOptions {
@@ -26,7 +27,7 @@ export interface WsCarrierOptions {
 export class WsCarrier implements Carrier {
   readonly plain = 'ws';
   readonly secure = 'wss';
-  readonly #options: WsCarrierOptions;
+  #options: WsCarrierOptions;
   #tls: DialTls;
 
   /** @throws {InvalidArgumentError} if the TLS options are invalid. */
@@ -46,7 +47,11 @@ export class WsCarrier implements Carrier {
   readonly prepareCall = prepareCall;
 
   reload(tls: ClientTlsOptions): void {
+    const { mount, tls: previous } = this.#options;
     this.#tls = dialTls(tls);
+    // The user's server exists before the listener, which would miss a reload before the start.
+    if (mount !== undefined && previous !== undefined) renewServer(mount.server, previous, tls);
+    this.#options = { ...this.#options, tls };
   }
 
   listener(context: ListenerContext): CarrierListener {

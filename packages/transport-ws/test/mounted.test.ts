@@ -182,6 +182,18 @@ describe("a transport on its user's server", () => {
     }
   });
 
+  it('renews the certificate of the server also before the start', async () => {
+    const server = await listening(secure());
+    const transport = new WsTransport({ server, tls });
+    for (const next of [authority.issue('a'), authority.issue('a')]) {
+      transport.reload({ tls: { ...tls, ...next } });
+      const socket = connectTls({ host: '127.0.0.1', port: Number(new URL(transport.address).port), ca: tls.ca });
+      cleanups.push(() => socket.destroy());
+      await once(socket, 'secureConnect');
+      expect(String(socket.getPeerX509Certificate())).to.equal(next.cert);
+    }
+  });
+
   it("keeps the server's certificate for another algorithm at each renewal", async () => {
     const rsa = authority.issueRsa('web');
     const server = await listening(secure({ cert: [rsa.cert, tls.cert], key: [rsa.key, tls.key] }));

@@ -201,6 +201,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^archive\/histories\b/, sources: /\/archive\/(.*histor|bootstrap)/ },
     { project: 'packages/lolraft', only: /^archive\b/, sources: /\/archive\// },
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },
+    { project: 'packages/node', only: /^node-security\b/, sources: /\/node-security/ },
     { project: 'packages/node', only: /^(http|health)\b/ },
   ],
   'packages/cli': [

@@ -14,7 +14,14 @@ import {
   TokenTable,
   WatchedFiles,
 } from '@lolraft/transport-kit';
-import { fileNamed, identifiesMembers, lostNodeName, readPemFile, readTextFile } from '@lolraft/transport-kit/internal';
+import {
+  fileNamed,
+  identifiesMembers,
+  lostNodeName,
+  readPemFile,
+  readTextFile,
+  signatureSync,
+} from '@lolraft/transport-kit/internal';
 import { UNUSABLE_FILES } from '@lolraft/raft-client/internal';
 import type { Check } from '../health/check.js';
 import type { Log } from '../log/log.js';
@@ -49,6 +56,8 @@ export class NodeSecurity {
   problem: string | undefined;
   readonly #options: SecurityOptions;
   readonly #files: string[] = [];
+  /** Of the files, from before they were first read. */
+  readonly #signature: string;
   readonly #tlsListeners: ((tls: TlsOptions) => void)[] = [];
   readonly #portListeners: ((tls: TlsOptions) => void)[] = [];
   readonly #accessListeners: ((policy: AccessPolicy) => void)[] = [];
@@ -72,6 +81,7 @@ export class NodeSecurity {
         throw new UnavailableError(`${name} cannot be read: there is no ${file}`, 'not_applied');
       this.#files.push(fileNamed(file));
     }
+    this.#signature = signatureSync(this.#files);
     this.#options = options;
     this.tls = options.tls;
     this.access = options.access;
@@ -171,6 +181,8 @@ export class NodeSecurity {
       const why = errorMessage(error);
       log.error({ files, why }, 'certificates and access file cannot be used: the node keeps the previous ones');
     });
+    // A node opens its stores between the first read and this call, which can take long.
+    if (signatureSync(files) !== this.#signature) void this.#watched.reload();
     if (this.#options.handlesSignals !== false) process.on('SIGHUP', this.#onHangUp);
   }
 

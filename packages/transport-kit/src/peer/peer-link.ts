@@ -99,8 +99,11 @@ export class PeerLink implements PeerSessionEvents {
   #responder: PeerIdentity | undefined;
   #dial: Dial | undefined;
   #dialledAt = 0;
-  /** The generation of the certificates when the latest dial began. */
-  #dialledIn: number | undefined;
+  /**
+   * The generation of the certificates when the last accepted dial began. It is also assumed for an incoming connection
+   * whose accept nobody has watched. That costs at most one more dial for each reload.
+   */
+  #generation = 0;
   #retry: NodeJS.Timeout | undefined;
   /** The connection that messages are sent on. */
   #primary: PeerSession | undefined;
@@ -192,10 +195,13 @@ export class PeerLink implements PeerSessionEvents {
       ...(this.#addresses.indicatesMove(address) ? { dialledAddress: address } : undefined),
     };
     this.#dialledAt = this.#context.now();
-    this.#dialledIn = this.#context.renewals?.generation;
+    const generation = this.#context.renewals?.generation ?? 0;
     try {
       this.#dial = this.#context.dial(address, hello, {
-        onAccepted: (connection, reply) => this.#onAccepted(address, connection, reply),
+        onAccepted: (connection, reply) => {
+          this.#generation = generation;
+          this.#onAccepted(address, connection, reply);
+        },
         onFailed: (message, refused, _cause, _refuser, grounds) => {
           const failure = readFailure({ message, ...grounds });
           this.#dial = undefined;
@@ -352,7 +358,7 @@ export class PeerLink implements PeerSessionEvents {
     const renew = (): void => {
       if (session === this.#primary) this.#connect();
     };
-    this.#context.renewals?.add(session.connection.channel, renew, session.outgoing ? this.#dialledIn : undefined);
+    this.#context.renewals?.add(session.connection.channel, renew, this.#generation);
     clearTimeout(this.#retry);
     this.#retry = undefined;
     const current = this.#primary;

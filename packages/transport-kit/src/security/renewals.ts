@@ -73,13 +73,12 @@ export class Renewals {
 
   /**
    * Calls `renew` when the connection is due, and again with growing pauses until it has ended.
-   * @param dialledIn The generation when the dial began; undefined for an incoming connection.
+   * @param assumed The generation of the connection, unless `watch` has recorded one.
    */
-  add({ security, ended }: Secured, renew: () => void, dialledIn?: number): void {
+  add({ security, ended }: Secured, renew: () => void, assumed = this.generation): void {
     const expires = security?.expires;
     if (expires === undefined) return;
-    // The listener of a user's own carrier is not watched.
-    const generation = dialledIn ?? this.#accepted.get(security?.remote)?.generation ?? this.generation;
+    const generation = this.#accepted.get(security?.remote)?.generation ?? assumed;
     let cancel: (() => void) | undefined;
     const schedule = (limit: number): void => {
       cancel?.();

@@ -1,3 +1,4 @@
+import { type BigIntStats, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 
 const POLL_MS = 5000;
@@ -12,7 +13,7 @@ export class WatchedFiles {
   readonly #reload: () => Promise<void>;
   readonly #onError: (error: unknown) => void;
   readonly #timer: NodeJS.Timeout;
-  #seen: string | undefined;
+  #seen: string;
   #running: Promise<void> | undefined;
   /** The number of forced reloads that were requested, and that have been handled. */
   #wanted = 0;
@@ -34,7 +35,7 @@ export class WatchedFiles {
     this.#onError = onError;
     this.#timer = setInterval(() => void this.#poll(false), interval);
     this.#timer.unref();
-    void this.#poll(false);
+    this.#seen = signatureSync(files);
   }
 
   /** Reloads now, even if nothing has changed. Resolves when done. */
@@ -54,9 +55,9 @@ export class WatchedFiles {
     do {
       done = this.#wanted;
       // Take the signature before reading, so that the next poll sees any later change.
-      const signature = (await Promise.all(this.#files.map(signatureOf))).join('|');
+      const signature = await signatureOf(this.#files);
       if (this.#isClosed()) return;
-      const changed = this.#seen !== undefined && signature !== this.#seen;
+      const changed = signature !== this.#seen;
       const isForced = this.#done !== done;
       this.#seen = signature;
       this.#done = done;
@@ -79,13 +80,25 @@ export class WatchedFiles {
   }
 }
 
-async function signatureOf(file: string): Promise<string> {
-  try {
-    // `ctime` covers permission changes, which can make a file readable.
-    const { ino, size, mtimeNs, ctimeNs } = await stat(file, { bigint: true });
-    return [ino, size, mtimeNs, ctimeNs].join(':');
-  } catch (error) {
-    // A file may be missing briefly while it is replaced.
-    return error instanceof Error && 'code' in error ? String(error.code) : 'away';
-  }
+/** A text that changes whenever one of the files does. */
+async function signatureOf(files: readonly string[]): Promise<string> {
+  return (await Promise.all(files.map((file) => stat(file, { bigint: true }).then(ofStats, ofError)))).join('|');
 }
+
+/** Like `signatureOf`, for a caller that reads the files in the same turn of the event loop. */
+export function signatureSync(files: readonly string[]): string {
+  const ofFile = (file: string): string => {
+    try {
+      return ofStats(statSync(file, { bigint: true }));
+    } catch (error) {
+      return ofError(error);
+    }
+  };
+  return files.map(ofFile).join('|');
+}
+
+/** `ctime` covers permission changes, which can make a file readable. */
+const ofStats = ({ ino, size, mtimeNs, ctimeNs }: BigIntStats): string => [ino, size, mtimeNs, ctimeNs].join(':');
+
+/** A file may be missing briefly while it is replaced. */
+const ofError = (error: unknown): string => (error instanceof Error && 'code' in error ? String(error.code) : 'away');

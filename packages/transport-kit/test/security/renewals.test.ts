@@ -19,14 +19,13 @@ describe('Renewals', () => {
     };
     const renewed: string[] = [];
     const ended = once(server, 'close');
-    const add = (name: string, remote: string, dialledIn?: number): void =>
-      renewals.add({ security: { expires: Infinity, remote }, ended }, () => renewed.push(name), dialledIn);
+    const add = (name: string, remote: string, assumed?: number): void =>
+      renewals.add({ security: { expires: Infinity, remote }, ended }, () => renewed.push(name), assumed);
     try {
       const [remote, generation] = [await accept(), renewals.generation];
       renewals.reload({ cert: 'next' });
-      add('accepted after', await accept());
+      add('accepted after', await accept(), generation);
       add('dialled after', 'a peer', renewals.generation);
-      add('of an unwatched server', 'another peer');
       add('accepted before', remote);
       add('dialled before', 'a peer', generation);
       // Each second call comes after the longest pause before a first one.

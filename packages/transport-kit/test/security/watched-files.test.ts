@@ -1,6 +1,7 @@
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
+import { writeFileSync } from 'node:fs';
 import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -40,6 +41,16 @@ describe('watched files', () => {
     await until(() => seen === '22,1', 'the first change is seen');
     await replace('b', '3');
     await until(() => seen === '22,3', 'the second change is seen');
+  });
+
+  it('are reloaded after a change right after the start', async () => {
+    let reads = 0;
+    const read = async (): Promise<void> => {
+      reads++;
+    };
+    watched = new WatchedFiles([file('a')], read, () => undefined, 2);
+    writeFileSync(file('a'), '22');
+    await until(() => reads > 0, 'the change is seen');
   });
 
   it('are reported if invalid, and retried on a change or on demand', async () => {

@@ -5,7 +5,6 @@ import type { UpgradeEvents, UpgradeSource } from '../upgrade-source.js';
 import { CertificateTrust } from './certificate-trust.js';
 import { divertUpgrades } from './divert-upgrades.js';
 import { NEEDS_TCP } from './server-options.js';
-import { renewServer } from './renew-server.js';
 import { claimAmongWorkers } from './worker-claim.js';
 
 export interface Mount {
@@ -23,7 +22,6 @@ export class MountedServer implements UpgradeSource {
   /** One for each open connection of the transport. */
   readonly #ends = new Set<Promise<unknown>>();
   #trust: CertificateTrust | undefined;
-  #tls: TlsOptions | undefined;
   #listenTimer: NodeJS.Timeout | undefined;
   #unmount: (() => void) | undefined;
   #unwatch: (() => void) | undefined;
@@ -35,7 +33,6 @@ export class MountedServer implements UpgradeSource {
     this.#advertise = advertise;
     this.#context = context;
     this.#events = events;
-    this.#tls = context.tls;
     this.#trust = context.tls && new CertificateTrust(context.tls);
   }
 
@@ -51,7 +48,7 @@ export class MountedServer implements UpgradeSource {
       return 0;
     }
     this.#unmount = divertUpgrades(this.#server, (request, socket, head) => this.#onUpgrade(request, socket, head));
-    if (this.#tls !== undefined) this.#unwatch = this.#context.watchTls?.(this.#server);
+    if (this.#context.tls !== undefined) this.#unwatch = this.#context.watchTls?.(this.#server);
     this.#server.on('listening', this.#warnIfExposed);
     this.#warnIfExposed();
     this.#listenTimer = setTimeout(() => {
@@ -77,8 +74,6 @@ export class MountedServer implements UpgradeSource {
   }
 
   reload(tls: TlsOptions): void {
-    if (this.#tls !== undefined) renewServer(this.#server, this.#tls, tls);
-    this.#tls = tls;
     this.#trust = new CertificateTrust(tls);
   }
 

@@ -1,16 +1,17 @@
-import type { TlsOptions } from '@lolraft/transport-kit';
+import type { ClientTlsOptions } from '@lolraft/transport-kit';
 import { certificatesIn } from '@lolraft/transport-kit/internal';
 import type { Server } from 'node:net';
 import { type SecureContextOptions, Server as TlsServer } from 'node:tls';
 
-const pemsOf = (source: unknown): string[] => certificatesIn(source as TlsOptions['ca']).map(String);
+const pemsOf = (source: unknown): string[] => certificatesIn(source as ClientTlsOptions['ca']).map(String);
 
 /**
  * Gives the user's server the new certificate, if it serves the node's previous one. Otherwise the node would report
  * the new expiry while its port has the old. The server keeps its authorities, and gets the new ones too.
  */
-export function renewServer(server: Server, previous: TlsOptions, { cert, key, passphrase, ca }: TlsOptions): void {
-  if (!(server instanceof TlsServer)) return;
+export function renewServer(server: Server, previous: ClientTlsOptions, next: ClientTlsOptions): void {
+  const { cert, key, passphrase, ca } = next;
+  if (!(server instanceof TlsServer) || cert === undefined || key === undefined) return;
   // Node keeps the options of the context on the server, and resets each one that is not passed again.
   const present = Object.fromEntries(Object.entries(server)) as SecureContextOptions;
   // A server may have a certificate and a key for each algorithm, in the same order.
