@@ -6,7 +6,7 @@ import { afterEach, describe, it } from 'mocha';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, request, type RequestListener, type Server } from 'node:http';
 import * as https from 'node:https';
-import { connect } from 'node:net';
+import { type AddressInfo, connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { connect as connectTls } from 'node:tls';
 import { WebSocket, WebSocketServer } from 'ws';
@@ -182,31 +182,52 @@ describe("a transport on its user's server", () => {
     }
   });
 
-  it('renews the certificate of the server also before the start', async () => {
+  async function servedBy(server: Server, sigalgs?: string): Promise<string> {
+    const socket = connectTls({ host: '127.0.0.1', port: (server.address() as AddressInfo).port, ca: tls.ca, sigalgs });
+    cleanups.push(() => socket.destroy());
+    await once(socket, 'secureConnect');
+    return String(socket.getPeerX509Certificate());
+  }
+
+  it('renews the certificate of the server also before the start, and after an earlier transport', async () => {
     const server = await listening(secure());
-    const transport = new WsTransport({ server, tls });
     for (const next of [authority.issue('a'), authority.issue('a')]) {
-      transport.reload({ tls: { ...tls, ...next } });
-      const socket = connectTls({ host: '127.0.0.1', port: Number(new URL(transport.address).port), ca: tls.ca });
-      cleanups.push(() => socket.destroy());
-      await once(socket, 'secureConnect');
-      expect(String(socket.getPeerX509Certificate())).to.equal(next.cert);
+      new WsTransport({ server, tls }).reload({ tls: { ...tls, ...next } });
+      expect(await servedBy(server)).to.equal(next.cert);
     }
+  });
+
+  it('leaves the server alone at a reload that changes nothing', async () => {
+    const server = await listening(secure());
+    server.setSecureContext = () => expect.fail('the server was changed');
+    new WsTransport({ server, tls }).reload({ tls: { ...tls, cert: Buffer.from(tls.cert) } });
+    expect(await servedBy(server)).to.equal(tls.cert);
+  });
+
+  it("keeps the server's authorities in OpenSSL's trusted form at a renewal", async () => {
+    const ca = [tls.ca, other.cert.replaceAll('CERTIFICATE', 'TRUSTED CERTIFICATE')];
+    const server = await listening(secure({ ca }));
+    new WsTransport({ server, tls }).reload({ tls: { ...tls, ...authority.issue('a') } });
+    const { port } = server.address() as AddressInfo;
+    const socket = connectTls({ host: '127.0.0.1', port, ca: tls.ca, ...other.issueFor('alice') });
+    cleanups.push(() => socket.destroy());
+    expect((await once(server, 'secureConnection'))[0]).to.include({ authorized: true });
   });
 
   it("keeps the server's certificate for another algorithm at each renewal", async () => {
     const rsa = authority.issueRsa('web');
-    const server = await listening(secure({ cert: [rsa.cert, tls.cert], key: [rsa.key, tls.key] }));
-    const node = await start({ server, tls });
-    const served = async (sigalgs: string): Promise<string> => {
-      const socket = connectTls({ host: '127.0.0.1', port: node.port, ca: tls.ca, sigalgs });
-      cleanups.push(() => socket.destroy());
-      await once(socket, 'secureConnect');
-      return String(socket.getPeerX509Certificate());
-    };
-    for (const next of [authority.issue('a'), authority.issue('a')]) {
-      node.transport.reload({ tls: { ...tls, ...next } });
-      expect([await served('RSA-PSS+SHA256'), await served('ECDSA+SHA256')]).to.deep.equal([rsa.cert, next.cert]);
+    for (const key of [
+      [rsa.key, tls.key],
+      [tls.key, rsa.key],
+      [rsa.key, `${tls.key}\n`],
+    ]) {
+      const server = await listening(secure({ cert: [rsa.cert, tls.cert], key }));
+      const node = await start({ server, tls });
+      for (const next of [authority.issue('a'), authority.issue('a')]) {
+        node.transport.reload({ tls: { ...tls, ...next } });
+        const served = [await servedBy(server, 'RSA-PSS+SHA256'), await servedBy(server, 'ECDSA+SHA256')];
+        expect(served).to.deep.equal([rsa.cert, next.cert]);
+      }
     }
   });
 
