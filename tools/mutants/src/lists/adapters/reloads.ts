@@ -61,6 +61,6 @@ export const RELOADS: readonly Mutant[] = [
     'a reload takes effect whenever it happens',
     'security/node-security',
     'signatureSync(files) !== this.#signature',
-    'false',
+    "this.#signature === ''",
   ),
 ];
