@@ -69,6 +69,10 @@ describe('random clusters under random faults', () => {
     await pass(184_936_131);
   }).timeout(300_000);
 
+  it("restart a replica that has crashed during its repair, after it has stored the peer's snapshot", async () => {
+    await pass(2_027_020_152);
+  }).timeout(300_000);
+
   // By time and not by number, so that a slow machine does not take longer.
   it('fresh seeds, for as long as there is time', async () => {
     const end = performance.now() + FRESH_MS;

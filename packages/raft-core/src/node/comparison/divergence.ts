@@ -128,12 +128,14 @@ export class Divergence {
 
   /** The group calls it between its steps. */
   update(): void {
-    const { applier, failure, host } = this.#deps;
+    const { applier, consensus, failure, host } = this.#deps;
     if (this.finding === undefined || failure !== undefined) return;
     if (host.now() >= this.deadline) {
       this.deadline = Infinity;
       this.#deps.step({ type: 'repair', now: host.now() });
     }
+    // After a crash during a repair, the finding is still noted, but the peer's snapshot has replaced the log's start.
+    this.#readTo = Math.max(this.#readTo, consensus.state.log.baseIndex);
     if (applier.held || this.#readTo >= applier.committedIndex) return;
     this.#read(this.finding).catch((error: unknown) => this.#deps.stop(asRaftError(error, 'the log cannot be read')));
   }
