@@ -186,6 +186,28 @@ describe('the comparison of replicas', () => {
     expect([await readLocally(odd), ...sums()]).to.deep.equal(['done', 1, 1, 1]);
   });
 
+  it("rule 23: goes on with a repair after a crash between storing the peer's snapshot and installing it", async () => {
+    const options = { respondsWithSum: false };
+    const [leader, odd] = await three(options);
+    loseOffers();
+    appOf(odd).sum = 50;
+    await cluster.write(leader, '1');
+    await cluster.until('the alarm', () => !isHealthy(odd));
+    await cluster.write(leader, '1');
+    await end(leader.group.takeSnapshot());
+    let finishInstall: (() => void) | undefined;
+    appOf(odd).beforeInstall = () => new Promise((resolve) => (finishInstall = resolve));
+    cluster.lose = () => false;
+    await cluster.until('the snapshot is stored', () => finishInstall !== undefined);
+    const stopped = cluster.stop(odd.id);
+    finishInstall?.();
+    await stopped;
+    await start(odd.id, options);
+    await cluster.write(leader, '1');
+    await cluster.until('the repair', () => repairs.length > 0);
+    expect([await readLocally(odd), ...sums()]).to.deep.equal(['done', 3, 3, 3]);
+  });
+
   for (const kind of ['state', 'results']) {
     it(`rule 23: goes on with a repair after a restart, if no later report confirms its other ${kind}`, async () => {
       const options = { respondsWithSum: kind === 'results', withState: kind === 'state' };

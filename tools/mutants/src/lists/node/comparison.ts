@@ -142,6 +142,13 @@ export const COMPARISON: readonly Mutant[] = [
     "finding.support === 'leader' && ",
     '',
   ),
+  core(
+    'a-stopped-replica-reads-below-its-snapshot',
+    RULE,
+    'node/comparison/divergence',
+    'this.#readTo = Math.max(this.#readTo, consensus.state.log.baseIndex);',
+    'void consensus;',
+  ),
   core('a-transfer-leaves-results-unreported', RULE, 'consensus/election/transfer', ' && !s.hasUnreported', ''),
   core('a-snapshot-lacks-the-last-mark', RULE, 'node/comparison/result-digest', 'checks.slice(3)', 'checks.slice(4)'),
   core(
