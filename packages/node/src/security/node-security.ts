@@ -56,7 +56,7 @@ export class NodeSecurity {
   problem: string | undefined;
   readonly #options: SecurityOptions;
   readonly #files: string[] = [];
-  /** Of the files, from before they were first read. */
+  /** The signature of the watched files before their first read. It reveals a change during the start. */
   readonly #signature: string;
   readonly #tlsListeners: ((tls: TlsOptions) => void)[] = [];
   readonly #portListeners: ((tls: TlsOptions) => void)[] = [];

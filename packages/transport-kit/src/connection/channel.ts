@@ -10,7 +10,7 @@ export interface ChannelSecurity {
   readonly certificate: PeerCertificate | undefined;
   /** When the first certificate of either side expires, or an authority of the remote one. Milliseconds since 1970. */
   readonly expires?: number;
-  /** @internal The `remoteOf` its socket. */
+  /** @internal The socket's remote address and port, by which a reload finds out when the connection was accepted. */
   readonly remote?: string;
 }
 
