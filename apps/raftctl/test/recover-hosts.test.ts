@@ -23,6 +23,7 @@ describe('raftctl recover --host without shards', function () {
     expect(declined.err).to.match(/writes after entry \d+.*nothing was changed/s);
     expect(group('n1').configuration.voters).to.have.length(4);
 
+    await cluster.until(() => ['n1', 'n2'].every((id) => group(id).status().role !== 'leader'), 'no survivor leads');
     await cluster.node('n2').fenceGroup('main', group('n2').status());
     const { out, err } = await recover('n3,n4');
     expect(out, err).to.include('raftctl add n3 mem:n3');
@@ -36,6 +37,7 @@ describe('raftctl recover --host without shards', function () {
     const group = (id: string) => cluster.node(id).group('main');
     const { clusterId } = cluster.node('n1');
     await Promise.all([cluster.wipe('n2'), cluster.stop('n3')]);
+    await cluster.until(() => group('n1').status().role !== 'leader', 'n1 does not lead');
 
     await using client = cluster.client();
     const ofOlderBuild: RaftClient['call'] = async (...args) =>

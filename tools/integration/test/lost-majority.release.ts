@@ -38,6 +38,16 @@ async function startCluster(name: (typeof NAMES)[number], ...flags: string[]): P
   });
 }
 
+/** Ends once n1 has stepped down. Until then it may append entries, and a recovery refuses a log that changes. */
+async function killFollowers(cluster: ProcessCluster): Promise<void> {
+  for (const id of ['n2', 'n3']) await cluster.kill(id);
+  await until(async () => {
+    const metrics = await (await fetch(`http://127.0.0.1:${cluster.node('n1').httpPort}/metrics`)).text();
+    expect(metrics).to.match(/^lol_raft_role\{.*role="leader"/m);
+    return !/^lol_raft_role\{.*role="leader".* 1$/m.test(metrics);
+  }, 'n1 steps down');
+}
+
 /** Runs `write` while n1 is down, and then recovers from n1. */
 async function lose<T>(cluster: ProcessCluster, write: () => Promise<T>): Promise<T> {
   await cluster.terminate('n1');
@@ -58,7 +68,7 @@ describe('raftctl recover --host', function () {
       try {
         await store.write(1);
         await succeeds(atN1(cluster), 'transfer', 'n1');
-        for (const id of ['n2', 'n3']) await cluster.kill(id);
+        await killFollowers(cluster);
         for (const id of ['n2', 'n3']) cluster.wipe(id);
         await cluster.start('n2');
         const text = await succeeds(atN1(cluster), ...RECOVER);
@@ -112,7 +122,7 @@ describe('raftctl recover --host', function () {
         for await (const event of client.watch({ key: 'key' })) watched.push(event);
       })().catch((error: unknown) => (end = error));
       await until(async () => (await client.put('key', 'next')).revision > revision && watched.length > 0, 'an event');
-      for (const id of ['n2', 'n3']) await cluster.kill(id);
+      await killFollowers(cluster);
       await succeeds(atN1(cluster), ...RECOVER);
       await client.put('key', 'new');
       await until(() => end !== undefined, 'the watch ends');

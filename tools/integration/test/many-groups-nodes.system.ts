@@ -191,6 +191,8 @@ describe('raftctl and the groups of a node that is down', function () {
     await cluster.stop('n2');
     const empty = { folder: cluster.path('new-disk'), bootstrap: 'manual' } as const;
     cluster.adopt(await start({ ...cluster.options('n2'), ...options, ...empty }));
+    const survivor = () => node('n1').client.group('pair').status(cluster.members['n1']);
+    await until(async () => (await survivor()).role !== 'leader', 'n1 does not lead');
     const recovered = await raftctl('recover', '--group', 'pair', '--host', 'n2', '--keep-members', '--yes-i-know');
     expect(recovered.code, recovered.text).to.equal(0);
     await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
