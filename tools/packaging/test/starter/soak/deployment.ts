@@ -23,6 +23,11 @@ const SEGMENT_BYTES = 512 * 1024;
 const PROGRAM =
   `node --expose-gc --max-semi-space-size=8 --import '${new URL('memory-probe.js', import.meta.url).href}' ` +
   '--enable-source-maps dist/server.js';
+/**
+ * Makes glibc return freed buffers to the system. Otherwise the RSS keeps the peak of the archive's hourly merge, which
+ * would look like a leak or not, depending on the time of day.
+ */
+const MALLOC_ENV = { MALLOC_MMAP_THRESHOLD_: 16_384 };
 
 const PRINT_ROWS = `
 const db = require('better-sqlite3')('rows.db');
@@ -118,9 +123,8 @@ export class Deployment implements AsyncDisposable {
     const { nodes } = this;
     const TMPDIR = path.join(this.diskOf(id), 'tmp');
     mkdirSync(TMPDIR, { recursive: true });
-    const env = Object.entries({ ...BUCKET_ENV, TMPDIR, BACKUP_TO: this.bucket.location }).map((each) =>
-      each.join('='),
-    );
+    const variables = { ...BUCKET_ENV, ...MALLOC_ENV, TMPDIR, BACKUP_TO: this.bucket.location };
+    const env = Object.entries(variables).map((each) => each.join('='));
     await nodes.launch(id, nodes.command(nodes.node(id), buildOf(this.#project, String(this.price)), PROGRAM, ...env));
   }
 
