@@ -32,6 +32,9 @@ describe('raftctl recover --host', function () {
     await service.untilListed(/n4 .*mem:n4/);
     const lost = ['n2', 'n3', 'n4'];
     for (const id of lost) await service.stop(id);
+    // A leader without its majority may still append entries, and a recovery refuses a log that changes.
+    const replicas = () => [...service.node('n1').host.groups.values()];
+    await service.until(() => replicas().every((each) => each.status().role !== 'leader'), 'n1 leads no group');
     expect(await service.succeeds('recover', ...lost.flatMap((id) => ['--host', id]), '--yes-i-know')).to.include(
       'raftctl add',
     );

@@ -145,6 +145,12 @@ describe('raftctl and the groups of a node that is down', function () {
     cluster.adopt(await start({ ...cluster.options('n4'), ...options, members, join: true }));
   }
 
+  /** A leader without its majority may still append entries, and a recovery refuses a log that changes. */
+  async function untilSurvivorStepsDown() {
+    const status = () => node('n1').client.group('pair').status(cluster.members['n1']);
+    await until(async () => (await status()).role !== 'leader', 'n1 does not lead');
+  }
+
   const replace = (...flags: string[]) => raftctl('replace', 'n2', '--with', 'n4', '--address', spare, ...flags);
 
   beforeEach(async () => {
@@ -169,8 +175,7 @@ describe('raftctl and the groups of a node that is down', function () {
       await createGroups({ pair: members });
       await cluster.stop('n2');
       await startSuccessor();
-      const survivor = () => node('n1').client.group('pair').status(cluster.members['n1']);
-      await until(async () => (await survivor()).role !== 'leader', 'n1 does not lead');
+      await untilSurvivorStepsDown();
       const failed = await replace('--timeout', '2000');
       expect(failed.code, failed.text).to.equal(1);
       expect(failed.text).to.include('"raftctl recover --group pair --keep-members --host ID"');
@@ -191,8 +196,7 @@ describe('raftctl and the groups of a node that is down', function () {
     await cluster.stop('n2');
     const empty = { folder: cluster.path('new-disk'), bootstrap: 'manual' } as const;
     cluster.adopt(await start({ ...cluster.options('n2'), ...options, ...empty }));
-    const survivor = () => node('n1').client.group('pair').status(cluster.members['n1']);
-    await until(async () => (await survivor()).role !== 'leader', 'n1 does not lead');
+    await untilSurvivorStepsDown();
     const recovered = await raftctl('recover', '--group', 'pair', '--host', 'n2', '--keep-members', '--yes-i-know');
     expect(recovered.code, recovered.text).to.equal(0);
     await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
