@@ -1,7 +1,7 @@
 // Only for other packages of lol, and not stable.
 export { certificateEnd, expiryWarning } from './security/expiry.js';
 export { appendLine, appendMadeLine, decodeText, fileNamed, readPemFile, readTextFile } from './security/text-file.js';
-export { certificatesIn, identifiesMembers, lostNodeName, trustOptions } from './security/tls.js';
+export { certificatesIn, checkKeyPair, identifiesMembers, lostNodeName, trustOptions } from './security/tls.js';
 export { Renewals } from './security/renewals.js';
 export { signatureSync } from './security/watched-files.js';
 export { revocationCheck } from './security/revocation.js';

@@ -12,7 +12,7 @@ import { parseAddress } from './address.js';
 import { Listener } from './listener.js';
 import { prepareCall } from './thread-call.js';
 import type { Mount } from './mount/mounted-server.js';
-import { renewServer } from './mount/renew-server.js';
+import { renewServer, trackCertificate } from './mount/renew-server.js';
 import { WsOpening } from './ws-opening.js';
 
 export interface WsCarrierOptions {
@@ -32,8 +32,10 @@ export class WsCarrier implements Carrier {
 
   /** @throws {InvalidArgumentError} if the TLS options are invalid. */
   constructor(options: WsCarrierOptions) {
+    const { mount, tls } = options;
     this.#options = options;
-    this.#tls = dialTls(options.tls);
+    this.#tls = dialTls(tls);
+    if (mount !== undefined && tls !== undefined) trackCertificate(mount.server, tls);
   }
 
   checkAddress(address: string): void {

@@ -197,6 +197,33 @@ describe("a transport on its user's server", () => {
     }
   });
 
+  it('renews the certificate of the server after a renewal between two transports', async () => {
+    const server = await listening(secure());
+    await (await start({ server, tls })).close();
+    const renewed = { ...tls, ...authority.issue('a') };
+    new WsTransport({ server, tls: renewed }).reload({ tls: renewed });
+    expect(await servedBy(server)).to.equal(renewed.cert);
+  });
+
+  it('renews a certificate of the node that the user has given to the server', async () => {
+    const server = await listening(secure(authority.issue('web')));
+    const transport = new WsTransport({ server, tls });
+    server.setSecureContext(tls);
+    const next = authority.issue('a');
+    transport.reload({ tls: { ...tls, ...next } });
+    expect(await servedBy(server)).to.equal(next.cert);
+  });
+
+  it("keeps the server's certificate until the next one has its key, also with another algorithm", async () => {
+    const server = await listening(secure());
+    const transport = new WsTransport({ server, tls });
+    const next = authority.issueRsa('a');
+    expect(() => transport.reload({ tls: { ...tls, cert: next.cert } })).to.throw(InvalidArgumentError);
+    expect(await servedBy(server)).to.equal(tls.cert);
+    transport.reload({ tls: { ...tls, ...next } });
+    expect(await servedBy(server)).to.equal(next.cert);
+  });
+
   it('leaves the server alone at a reload that changes nothing', async () => {
     const server = await listening(secure());
     server.setSecureContext = () => expect.fail('the server was changed');

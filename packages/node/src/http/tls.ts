@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { constants } from 'node:crypto';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { trustOptions } from '@lolraft/transport-kit/internal';
+import { checkKeyPair, trustOptions } from '@lolraft/transport-kit/internal';
 
 /** PEM text or bytes. */
 export type Pem = string | Uint8Array;
@@ -34,6 +34,7 @@ export function secureOptions({ cert, key, ca, requireCertificate }: HttpTls): S
   };
   try {
     createSecureContext(options);
+    checkKeyPair({ cert, key });
   } catch (error) {
     throw new InvalidArgumentError(`the TLS options of the HTTP server are not valid: ${errorMessage(error)}`);
   }

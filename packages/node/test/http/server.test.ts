@@ -316,6 +316,7 @@ describe('the HTTP server', () => {
       for (const tls of [
         { ...own, requireCertificate: true },
         { ...own, cert: 'none' },
+        { ...own, key: authority.issueRsa('other').key },
       ])
         await HttpServer.start({ listen: '0', routes: [hello], tls }).then(
           () => expect.fail('it started'),

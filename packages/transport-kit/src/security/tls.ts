@@ -1,4 +1,4 @@
-import { constants, X509Certificate } from 'node:crypto';
+import { constants, createPrivateKey, X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import type { ClusterId, PeerIdentity } from '@lolraft/raft-core';
 import { InvalidArgumentError, errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
@@ -128,12 +128,28 @@ export function credentials(tls: ClientTlsOptions): SecureContextOptions {
   };
 }
 
+/**
+ * Node's secure context compares a key with its certificate only if they have the same algorithm. It accepts an RSA key
+ * with an EC certificate, and then fails every handshake. Call this once the context has accepted the options.
+ * @throws {InvalidArgumentError} if `key` is not the private key of `cert`.
+ */
+export function checkKeyPair({ cert, key, passphrase }: ClientTlsOptions): void {
+  // Deno's parsers take a single PEM block, and a file may hold both the certificate and the key.
+  const [leaf] = certificatesIn(cert);
+  const [block] = /-----BEGIN ([A-Z ]*PRIVATE KEY)-----.*?-----END \1-----/s.exec(pemText(key)) ?? [];
+  if (leaf === undefined || block === undefined) return;
+  if (!leaf.checkPrivateKey(createPrivateKey({ key: block, passphrase })))
+    throw new InvalidArgumentError('the key does not belong to the certificate');
+}
+
 /** @throws {InvalidArgumentError} if a certificate is malformed, or certificate, key and passphrase do not match. */
 function secureContext(tls: ClientTlsOptions): SecureContext {
   try {
     // Node would silently skip an invalid CA, and then trust no certificate.
     for (const ca of authorities(tls) ?? []) new X509Certificate(ca);
-    return createSecureContext(credentials(tls));
+    const context = createSecureContext(credentials(tls));
+    checkKeyPair(tls);
+    return context;
   } catch (error) {
     const hasPath = [tls.ca, tls.cert, tls.key].flat().some((each) => typeof each === 'string' && /\.\w+$/.test(each));
     const advice = hasPath ? '. ca, cert and key take the contents of PEM files, not their paths' : '';

@@ -1,3 +1,12 @@
+/**
+ * Renews the node's certificate on the user's server. Otherwise the node would report the new expiry while its port has
+ * the old.
+ *
+ * 1. A certificate of the server is the node's once a transport on that server has had it. That outlasts the transport:
+ *    the next one may begin with older or newer options.
+ * 2. A reload replaces that certificate and its key, and adds the new authorities. All else on the server stays.
+ * 3. A reload that changes nothing, as at each start, leaves the server alone.
+ */
 import type { ClientTlsOptions } from '@lolraft/transport-kit';
 import { certificatesIn } from '@lolraft/transport-kit/internal';
 import type { Server } from 'node:net';
@@ -6,25 +15,38 @@ import { type SecureContextOptions, Server as TlsServer } from 'node:tls';
 const pemsOf = (source: unknown): string[] => certificatesIn(source as ClientTlsOptions['ca']).map(String);
 const isSame = (a: unknown, b: unknown): boolean => pemsOf(a).join() === pemsOf(b).join();
 
-/** The last reload of each server. A server can outlive its transport, and the next one may begin with old options. */
-const lastReloads = new WeakMap<Server, ClientTlsOptions>();
+/** Node keeps the options of the context on the server, and resets each one that is not passed again. */
+const optionsOf = (server: Server): SecureContextOptions => Object.fromEntries(Object.entries(server));
 
-/**
- * Gives the user's server the new certificate, if it serves the node's previous one. Otherwise the node would report
- * the new expiry while its port has the old. The server keeps its authorities, and gets the new ones too. A reload that
- * changes nothing, as at each start, leaves the server alone.
- */
+/** A server may have a certificate and a key for each algorithm. Returns -1 if it lacks the certificate of `tls`. */
+const positionOf = (server: Server, tls: ClientTlsOptions): number =>
+  [optionsOf(server).cert ?? []].flat().findIndex((each) => pemsOf(each)[0] === pemsOf(tls.cert)[0]);
+
+/** For each server, the last options of a transport whose certificate it was seen to serve. */
+const servedOptions = new WeakMap<Server, ClientTlsOptions>();
+
+/** Records that the certificate of a transport's `tls` is the node's, if the server serves it. */
+export function trackCertificate(server: Server, tls: ClientTlsOptions): void {
+  if (positionOf(server, tls) >= 0) servedOptions.set(server, tls);
+}
+
+/** Replaces the node's certificate on the server with that of `next`. Does nothing if the server has only others. */
 export function renewServer(server: Server, previous: ClientTlsOptions, next: ClientTlsOptions): void {
+  // The user may have given the server that certificate since the last reload.
+  trackCertificate(server, previous);
+  const served = servedOptions.get(server);
+  // A valid key follows from its certificate, so the keys need no comparison.
+  if (served !== undefined && !(isSame(served.cert, next.cert) && isSame(served.ca, next.ca)))
+    replaceCertificate(server, served, next);
+  trackCertificate(server, next);
+}
+
+function replaceCertificate(server: Server, served: ClientTlsOptions, next: ClientTlsOptions): void {
   const { cert, key, passphrase, ca } = next;
-  if (!(server instanceof TlsServer) || cert === undefined || key === undefined) return;
-  // Node keeps the options of the context on the server, and resets each one that is not passed again.
-  const present = Object.fromEntries(Object.entries(server)) as SecureContextOptions;
-  // A server may have a certificate and a key for each algorithm.
+  const position = positionOf(server, served);
+  if (!(server instanceof TlsServer) || cert === undefined || key === undefined || position < 0) return;
+  const present = optionsOf(server);
   const [certs, keys] = [[present.cert ?? []].flat(), [present.key ?? []].flat()];
-  const leaves = certs.map((each) => pemsOf(each)[0]);
-  const served = [previous, lastReloads.get(server)].find((each) => each && leaves.includes(pemsOf(each.cert)[0]));
-  if (served === undefined || (isSame(served.cert, cert) && isSame(served.ca, ca))) return;
-  const position = leaves.indexOf(pemsOf(served.cert)[0]);
   const servedKey = Buffer.from(served.key ?? '');
   const keyPosition = keys.findIndex((each) =>
     servedKey.equals(Buffer.from(typeof each === 'object' && 'pem' in each ? each.pem : each)),
@@ -38,5 +60,4 @@ export function renewServer(server: Server, previous: ClientTlsOptions, next: Cl
     key: keys.with(keyPosition < 0 ? position : keyPosition, { pem: Buffer.from(key), passphrase }),
     ca: present.ca && [present.ca, pemsOf(ca).filter((each) => !trusted.includes(each))].flat(),
   });
-  lastReloads.set(server, next);
 }

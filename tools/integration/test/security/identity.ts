@@ -190,8 +190,11 @@ export function identityScenarios(adapter: TransportUnderTest): void {
     });
 
     it('rejects invalid options immediately', () => {
-      const tls = { ...authority.issue('a'), key: authority.issue('b').key };
-      expect(() => adapter.node({ tls })).to.throw('TLS options are not valid');
+      for (const { key } of [authority.issue('b'), authority.issueRsa('b')]) {
+        const tls = { ...authority.issue('a'), key };
+        expect(() => adapter.node({ tls })).to.throw('TLS options are not valid');
+        expect(() => adapter.client(tls)).to.throw('TLS options are not valid');
+      }
       expect(() => adapter.node({ tls: { ...own('a'), nodeName: 'CN:any' } })).to.throw('is not valid');
       expect(() => adapter.client({ ca: 'no certificate' })).to.throw();
     });

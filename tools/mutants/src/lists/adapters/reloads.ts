@@ -6,6 +6,7 @@ const grpc = mutantsOf('packages/transport-grpc/src');
 const node = mutantsOf('packages/node/src');
 
 const RULE = 'a reload replaces each connection that began before it, and no other';
+const KEY_RULE = 'a certificate is used only with its own key';
 
 /** Faults of a reload of certificates during a handshake or a start. */
 export const RELOADS: readonly Mutant[] = [
@@ -55,6 +56,21 @@ export const RELOADS: readonly Mutant[] = [
     'ws-carrier',
     'renewServer(mount.server, previous, tls)',
     'void 0',
+  ),
+  ws(
+    'a-later-transport-does-not-know-the-certificate-of-the-server',
+    'a reload takes effect whenever it happens',
+    'ws-carrier',
+    'trackCertificate(mount.server, tls);',
+    'void trackCertificate;',
+  ),
+  kit('a-transport-takes-a-key-of-another-algorithm', KEY_RULE, 'security/tls', '    checkKeyPair(tls);\n', ''),
+  node(
+    'https-takes-a-key-of-another-algorithm',
+    KEY_RULE,
+    'http/tls',
+    'checkKeyPair({ cert, key });',
+    'void checkKeyPair;',
   ),
   node(
     'a-file-that-changes-during-the-start-is-not-reloaded',
