@@ -17,7 +17,6 @@ export const USER_ENV: NodeJS.ProcessEnv = {
     .split(path.delimiter)
     .filter((folder) => !folder.endsWith('node_modules/.bin'))
     .join(path.delimiter),
-  npm_config_prefer_offline: 'true',
   npm_config_audit: 'false',
   npm_config_fund: 'false',
   npm_config_update_notifier: 'false',
