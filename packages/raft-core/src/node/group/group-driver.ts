@@ -282,6 +282,11 @@ export class GroupDriver implements Wakeable, Vouched, Candidate, LogOwner, Appl
     return this.#failure;
   }
 
+  /** Why the group has stopped, or will stop once the app has applied the committed entries. */
+  get stopReason(): RaftError | undefined {
+    return this.#failure ?? this.#pendingStop?.error;
+  }
+
   get electionAt(): number {
     return this.#failure !== undefined || this.consensus.state.role === 'leader' ? Infinity : this.consensus.deadline;
   }

@@ -211,7 +211,9 @@ export class RaftGroup {
 
   /** The bytes of this node's newest snapshot: enough to start a new cluster from. */
   readSnapshot(signal: AbortSignal): AsyncIterable<SnapshotPart> {
-    if (this.#driver.failure !== undefined) throw notApplied(this.#driver.failure);
+    // A stopped consensus learns of no new snapshot, so its newest may be older than the result of `takeSnapshot`.
+    const { stopReason } = this.#driver;
+    if (stopReason !== undefined) throw notApplied(stopReason);
     if (this.#driver.snapshots === undefined) throw noSnapshots();
     return this.#driver.snapshots.read(signal);
   }

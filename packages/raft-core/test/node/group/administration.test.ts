@@ -10,6 +10,7 @@ import type { PeerMessage } from '../../../src/model/messages.js';
 import { bootstrapConfiguration } from '../../../src/node/bootstrap/bootstrap.js';
 import { peerIdentity } from '../../support/test-transport.js';
 import { ListApp, SnapshotCluster, type SnapshotNode, type NodeSettings } from '../../support/snapshot-cluster.js';
+import { hold } from '../../support/snapshot-trial.js';
 
 const payload = new TextEncoder().encode('x');
 
@@ -244,6 +245,38 @@ describe('a change of membership', () => {
     go();
     await cluster.until('it has stopped', () => last.group.failure !== undefined);
     expect(last.app.state.map((line) => line.split(':')[1])).to.deep.equal(['x']);
+    await cluster.close();
+  });
+
+  it('keeps a removed member that still applies from giving an older snapshot than the one it has taken', async () => {
+    const { cluster, leader, others } = await up();
+    const last = other(others);
+    const snapshotAfter = async (command: string) => {
+      await cluster.write(leader, command);
+      await cluster.until('it has applied it', () => last.app.state.at(-1)?.endsWith(command) === true);
+      return watch(last.group.takeSnapshot());
+    };
+    const older = await snapshotAfter('x');
+    await cluster.until('the older snapshot', () => older.ending !== 'open');
+    const commit = hold(last, 'commit');
+    const newer = await snapshotAfter('y');
+    await cluster.until('the newer snapshot is being stored', () => commit.waiting > 0);
+    let go = (): void => undefined;
+    const busy = new Promise<void>((resolve) => {
+      go = resolve;
+    });
+    last.app.beforeApply = () => busy;
+    await cluster.write(leader, 'z');
+    watch(leader.group.changeMembership([remove(last.id)]));
+    await cluster.until('its core has stopped', () => last.group.consensusState.stopped);
+    commit.release();
+    await cluster.until('the newer snapshot', () => newer.ending !== 'open');
+    expect(newer.ending).to.have.property('index').above(last.group.consensusState.snapshot.index);
+    expect(last.group.failure, 'z is not applied yet').to.equal(undefined);
+    expect(() => last.group.readSnapshot(new AbortController().signal))
+      .to.throw(RaftError)
+      .that.includes({ code: 'REMOVED', outcome: 'not_applied' });
+    go();
     await cluster.close();
   });
 

@@ -7,6 +7,13 @@ const driver = mutantsOf('packages/raft-core/src/node');
 /** Faults of changes of membership. */
 const CHANGES: readonly Mutant[] = [
   driver(
+    'a-removed-member-gives-an-older-snapshot',
+    'a backup is at least as new as the snapshot that was taken for it',
+    'group/group-driver',
+    'return this.#failure ?? this.#pendingStop?.error;',
+    'return this.#failure;',
+  ),
+  driver(
     'a-renewal-displaces-a-member-that-a-follower-reaches',
     'rule 19',
     'group/renewal',
