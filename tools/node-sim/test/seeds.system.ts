@@ -10,6 +10,10 @@ describe('the simulation of whole nodes', () => {
     for (const service of ['memory', 'sqlite']) expect(output).to.include(`scenario=changes service=${service})`);
   });
 
+  it('waits for a merge that the last uploads of a burst make necessary', () => {
+    expectToPass('--seeds 2027061513,2027061596');
+  });
+
   it('repeats the trace of a seed', () => {
     expectToPass('--twice --seeds 7,10,11');
   });

@@ -47,10 +47,13 @@ export async function simulateWeeks(world: World): Promise<void> {
       (burst === long || random.chance(0.3)) && fault(),
     ]);
     const isMerged = (): boolean => bucket.names('log/').length <= segments + MAX_SEGMENTS;
-    // The burst may end shortly before the next merge.
-    for (let uploads = 0; prune && uploads < UPLOADS_PER_MERGE && !isMerged(); uploads++)
-      await production.writeSome(1, logInterval);
-    await production.settle();
+    // The burst may end shortly before the next merge. The segments are counted again once its last ones are uploaded.
+    let uploads = 0;
+    const needsUpload = (): boolean => prune && uploads < UPLOADS_PER_MERGE && !isMerged();
+    do {
+      for (; needsUpload(); uploads++) await production.writeSome(1, logInterval);
+      await production.settle();
+    } while (needsUpload());
     points.push({ date: Date.now(), contents: await production.read() });
     if (prune) await world.until('old segments are merged', isMerged);
   }
