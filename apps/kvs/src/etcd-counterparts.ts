@@ -61,8 +61,8 @@ export function explainEtcdDirectory(directory: string): string | undefined {
   const database = ['member/snap/db', 'snap/db'].map((each) => path.resolve(directory, each)).find(existsSync);
   if (database === undefined) return undefined;
   return (
-    `${directory} is a data directory of etcd. To import its data, start each member with an empty --data-dir and ` +
-    `--bootstrap manual, and run "raftctl init --from FILE". FILE is from "etcdctl snapshot save", or is ` +
+    `${directory} is a data directory of etcd. To import its data, start each member with an empty --data-dir (on ` +
+    `loopback, also with --bootstrap manual), and run "raftctl init --from FILE". FILE is from "etcdctl snapshot save", or is ` +
     `${database} once etcd has stopped`
   );
 }

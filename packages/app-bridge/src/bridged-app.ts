@@ -19,7 +19,7 @@ import { maxCommandBytes } from './messages.js';
 
 /**
  * The app behind one connection. If the connection is lost, so is the app's state: every call fails with
- * `AppLostError`, and the group stops when it next applies. The loss is permanent; a restarted node needs a new app.
+ * `AppLostError`, and the group stops. The loss is permanent; a restarted node needs a new app.
  */
 export interface BridgedApp<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends CodedApp<C, R, Q, A> {
   /** Resolves, with the reason, once the app is lost. */
@@ -57,6 +57,8 @@ export function bridgedApp<C, R, Q, A>(connection: AppConnection, codec: AppCode
     query: (request) => sendQuery(connection, FrameType.query, request),
     install: (stored) => install(connection, stored),
     wantsSnapshot: () => connection.takeSnapshotRequest(),
+    // An idle group would not notice the loss, and its node would pass its probes.
+    attachToHost: (host) => void connection.ended.then((error) => host.signal.aborted || host.fail?.(error)),
     validate: (payload) => {
       const limit = maxCommandBytes(connection.limits.maxFrameBytes);
       if (payload.length > limit) throw new EntryTooLargeError(payload.length, limit);

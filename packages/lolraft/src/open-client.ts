@@ -6,8 +6,6 @@ import {
   anObject,
   aString,
   InvalidArgumentError,
-  isNull,
-  lenient,
   type LineLog,
   type OptionRules,
   readLog,
@@ -50,13 +48,13 @@ export function readConnectOptions(input: OptionsInput<ConnectOptions> | undefin
   const log = readLog(input?.log, warnOnConsole);
   const rules: OptionRules<ConnectOptions, CheckedConnectOptions> = {
     cluster: checkClusterName,
-    transport: lenient(aClientTransport, isNull),
+    transport: aClientTransport,
     log: () => log,
-    timeout: lenient(aDuration, isNull),
-    attemptTimeout: lenient(aDuration, isNull),
+    timeout: aDuration,
+    attemptTimeout: aDuration,
     // The address decides whether TLS is used. The transport checks the contents.
-    tls: lenient(anObject),
-    credential: lenient(aString),
+    tls: anObject,
+    credential: aString,
   };
   return { ...readOptions('connect', input, rules, { warn: log, only: true }), log };
 }

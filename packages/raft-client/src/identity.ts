@@ -85,7 +85,7 @@ export function identityService(host: RaftHost): MountedService {
   return textService(IDENTITY, () => `${host.id} ${host.clusterId} ${host.note === undefined ? 'new' : 'joined'}`);
 }
 
-/** Undefined if the node was not started by `start`, or runs a build without the service. @throws {RaftError} */
+/** Undefined if the node states no name, as one that has only `--join`. @throws {RaftError} */
 export function fetchClusterName(node: ClientConnection, call: CallOptions): Promise<string | undefined> {
   return fetchText(node, NAME, call);
 }
@@ -111,10 +111,14 @@ export async function fetchPeer(
   address: string,
   group: string,
   call: CallOptions,
-  withName = true,
 ): Promise<Peer> {
   const identity = await fetchIdentity(node, group, call);
-  return { address, ...identity, clusterName: withName ? await fetchClusterName(node, call) : undefined };
+  const clusterName = await fetchClusterName(node, call).catch((error: unknown) => {
+    // The caller may read, as the identity has shown. A node without the method demands a higher role for it.
+    if (error instanceof RaftError && error.code === 'PERMISSION_DENIED') return undefined;
+    throw error;
+  });
+  return { address, ...identity, clusterName };
 }
 
 /**

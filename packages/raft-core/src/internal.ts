@@ -5,11 +5,12 @@ export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-scanner.js';
 export { readSessionTable } from './node/snapshots/format/read-session-table.js';
 export { classifyBatch } from './node/group/classify-batch.js';
-export { bootstrapConfiguration, initialMembersOf, isBootstrapRecord } from './node/bootstrap/bootstrap.js';
+export { bootstrapConfiguration, isBootstrapRecord } from './node/bootstrap/bootstrap.js';
 export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/host/start-history.js';
 export {
   describeWaitingNode,
+  type InitRequest,
   NO_CLUSTER,
   requestInit,
   requestRestore,
@@ -19,10 +20,13 @@ export {
 export type { InitHooks, WaitingControl } from './node/bootstrap/init-hooks.js';
 export { type BackupSpool, checkAdmits } from './node/bootstrap/sent-backup.js';
 export {
+  derivedId,
   type Membership,
   mustCheckArchive,
   planStart,
+  refusalOfPeer,
   type StartFacts,
+  type StartRule,
   type StartPlan,
   type WaitReason,
 } from './node/bootstrap/start-plan.js';

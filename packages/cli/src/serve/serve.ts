@@ -25,7 +25,7 @@ import { openBucket } from '../backup/open-bucket.js';
 import { openReplayApp } from '../backup/replay-app.js';
 import { ignoredRestore, restoreSource, verifiedSource } from '../backup/restore-source.js';
 import { AnyClientTransport } from '../client/client-transport.js';
-import { clusterRule, isManual, warnOfEditedMembers } from '../cluster/cluster-rule.js';
+import { clusterRule } from '../cluster/cluster-rule.js';
 import { checkNotRemoved } from '../cluster/removed-mark.js';
 import type { Settings } from '../settings/settings.js';
 import { attachApp } from './attach-app.js';
@@ -69,18 +69,16 @@ export async function serve<Own extends object>(
     const advice = error instanceof StorageFormatError ? app.explainDirectory?.(initialSettings.dataDir) : undefined;
     throw advice === undefined ? error : new StorageFormatError(advice, error);
   });
-  let settings: Settings & Own = initializesItself(archive, file)
-    ? { ...initialSettings, bootstrap: 'manual' }
-    : initialSettings;
+  let settings = initialSettings;
   const hasShards = app.directory?.(settings) !== undefined;
   /** The backup as a file, if it comes from a client or an archive. */
   let madeFile: string | undefined;
   let parts: Composition | undefined;
   const { host, close } = await runNode({
     id,
-    cluster: clusterRule(settings, { clients, signal }, log),
+    cluster: clusterRule(settings, hasShards, initializesItself(archive, file)),
     appName: app.name,
-    bootstrap: initialSettings.initial === 'existing' && isManual(settings) ? 'manual' : initialSettings.bootstrap,
+    isAutomatic: settings.bootstrap !== 'manual' && settings.initial === 'new',
     autoRenew: settings.autoRenew,
     groups,
     ...opened,
@@ -114,8 +112,7 @@ export async function serve<Own extends object>(
     },
     archive,
     async compose({ cluster, initial, members }, restore) {
-      const hasWaited = isManual(settings) || (settings.join ?? settings.clusterId) === undefined;
-      if (hasWaited && 'id' in cluster) settings = { ...settings, clusterId: cluster.id, initial, members };
+      settings = { ...settings, initial, members, ...('id' in cluster && { clusterId: cluster.id }) };
       // An app that places its groups opens the backup itself.
       if (restore !== undefined) settings = { ...settings, restore: madeFile ?? file };
       const own = (parts = await app.compose(settings));
@@ -131,7 +128,6 @@ export async function serve<Own extends object>(
     log,
     signal,
   });
-  warnOfEditedMembers(host, settings, log);
   const knowsOthers = settings.join !== undefined || settings.members.length > 1;
   const stopped = lastFailure(host, parts?.placedGroup !== undefined, knowsOthers);
   return { host, failed: Promise.race([stopped, parts?.failed ?? stopped]), close };

@@ -13,6 +13,7 @@ import {
   nodeId,
 } from '@lolraft/raft-core';
 import { listenAddress } from '@lolraft/node';
+import { defaultBootstrap } from '@lolraft/node/internal';
 import { LOG_LEVELS } from '@lolraft/node/pino';
 import { DEFAULT_DRAIN_TIMEOUT, DEFAULT_JOIN_TIMEOUT, DEFAULT_SHUTDOWN_TIMEOUT } from './defaults.js';
 import {
@@ -122,7 +123,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
       'clusterId does not go with join: its members say which cluster it is. Remove one of the two',
     );
   const joins = cluster !== undefined || join !== undefined;
-  const bootstrap = choice(raw, 'bootstrap', 'auto', ['auto', 'manual']);
+  const bootstrap = choice(raw, 'bootstrap', defaultBootstrap(members, [listen]), ['auto', 'manual']);
   const initial = choice(raw, 'initial', joins || bootstrap === 'manual' ? 'existing' : 'new', ['new', 'existing']);
   if (cluster !== undefined && initial === 'new' && bootstrap === 'auto')
     throw new InvalidArgumentError(
@@ -140,7 +141,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     throw new InvalidArgumentError('restore needs exactly one group: a file holds the state of one');
   if (restore !== undefined && location.type === 'none')
     throw new InvalidArgumentError('restore needs a snapshot location');
-  if (restore === undefined && raw['restoreIndex'] !== undefined && raw['bootstrap'] !== 'manual')
+  if (restore === undefined && raw['restoreIndex'] !== undefined && bootstrap !== 'manual')
     throw new InvalidArgumentError('restoreIndex needs restore: other clusters begin with the first index');
   const httpListen = text(raw, 'httpListen');
   if (httpListen !== undefined) listenAddress(httpListen);

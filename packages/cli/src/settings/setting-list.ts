@@ -27,13 +27,13 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     key: 'bootstrap',
     flag: '--bootstrap <auto|manual>',
     description:
-      'how a new cluster begins: when its members have met, or only by "raftctl init", ' +
-      'as production needs (default: auto)',
+      'how a new cluster begins: once all its members have met, or only by "raftctl init" ' +
+      '(default: auto if all members, and all ports that serve data, are on loopback)',
   },
   {
     key: 'autoRenew',
     flag: '--auto-renew <true|false>',
-    description: 'take a member back that returns with an empty data directory (default: true with --bootstrap manual)',
+    description: 'take a member back that returns with an empty data directory (default: true)',
   },
   {
     key: 'join',

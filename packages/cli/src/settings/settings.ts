@@ -26,7 +26,7 @@ export interface Settings {
   readonly initial: 'new' | 'existing';
   /** `manual`: an empty directory waits for `raftctl init`, or for a cluster among `members`. Absent: `auto`. */
   readonly bootstrap?: 'auto' | 'manual';
-  /** See `HostOptions.autoRenew`. Default: true with the manual bootstrap. */
+  /** See `HostOptions.autoRenew`. Default: true. */
   readonly autoRenew?: boolean;
   readonly groups: readonly string[];
   /** Undefined means the storage of the existing data directory, or the default for a new one. */

@@ -1,6 +1,6 @@
 import { DEFAULT_GROUP, type GroupId, groupId, InvalidArgumentError } from '@lolraft/raft-core';
 import { refuseStoredName } from '@lolraft/raft-core/internal';
-import { DIRECTORY } from '../node/stored-shards.js';
+import { DIRECTORY } from '../node/check-stored.js';
 
 /** @limit Characters in the name of a group of `start`. Its stored name needs the rest for the number of a replica. */
 const MAX_GROUP_NAME = 45;

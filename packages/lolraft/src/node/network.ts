@@ -41,8 +41,6 @@ export function networkOf(options: CheckedOptions): Network {
   const unreachable = peers.length === 0 ? undefined : [address, ...peers].find(hasPortZero);
   if (unreachable !== undefined)
     throw new InvalidArgumentError(`no other node can reach ${unreachable}: port 0 is only for a cluster of one node`);
-  if (options.bootstrap === 'manual' && hasPortZero(address))
-    throw new InvalidArgumentError(`"raftctl init" cannot reach ${address}: the manual bootstrap needs a fixed port`);
   const create = (): Transport =>
     (typeof own === 'function' ? own() : own) ??
     new WsTransport({

@@ -9,7 +9,7 @@ import type {
   Transport,
 } from '@lolraft/raft-core';
 import type { BackupOptions, RestoreOptions } from '@lolraft/node';
-import { type CheckedBackup, initializesItself } from '@lolraft/node/internal';
+import type { CheckedBackup } from '@lolraft/node/internal';
 import type { LineLog } from '@lolraft/raft-core/internal';
 import type { AccessPolicy, TlsOptions } from '@lolraft/transport-ws';
 import type { ErrorHookOptions } from '@lolraft/app';
@@ -22,23 +22,22 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly cluster: string;
   /**
    * The initial members and their addresses, such as `{ n1: 'ws://10.0.0.1:7001' }`. Pass the same value to each node.
-   * With the automatic bootstrap, never change it: together with the name, it identifies the cluster. With the manual
-   * one, it later only gives this node's address, and the nodes to contact if the folder is new.
+   * Once the cluster exists, it only gives this node's address, and the nodes to contact if the folder is new.
    * To add, remove or move members, use `raftctl`.
    */
   readonly members: Readonly<Record<string, string>>;
   /**
-   * How a new cluster begins. With `auto`, it begins when its members have met. With `manual`, which production needs,
-   * only `raftctl init` creates it. With a new folder, `start` then waits for that command, or until one of `members`
-   * has the cluster. A cluster from `raftctl init` must keep `manual`. Default: `auto`.
+   * How a new cluster begins. With `auto`, it begins once all its members have said that they are empty. With
+   * `manual`, only `raftctl init` creates it. With a new folder, `start` then waits for that command, or until one of
+   * `members` has the cluster. Default: `auto` if all members, and the port of this node, are on loopback.
    */
   readonly bootstrap?: 'auto' | 'manual';
   /**
    * Whether the cluster takes a member back that returns with an empty folder. With shards, false is refused: use
-   * `raftctl shards pause`. Default: true with the manual bootstrap.
+   * `raftctl shards pause`. Default: true.
    */
   readonly autoRenew?: boolean;
-  /** Ends the wait of the manual bootstrap: `start` rejects with `ABORTED`. It has no effect on a node that runs. */
+  /** Ends the wait for a cluster: `start` rejects with `ABORTED`. It has no effect on a node that runs. */
   readonly signal?: AbortSignal;
   /** Folder for the log, the snapshots and the other data of this node. Default: `data/CLUSTER/ID`. */
   readonly folder?: string;
@@ -51,8 +50,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   /** The snapshot store, such as `S3Snapshots`. The node closes it. Default: `snapshots` in the folder. */
   readonly snapshots?: SnapshotStore;
   /**
-   * Another transport, such as gRPC, together with `clientTransport`. The node starts and closes it. The manual
-   * bootstrap needs a function that makes a new one at each call. Pass `listen`, `tls` and `access` to the transport
+   * Another transport, such as gRPC, together with `clientTransport`. The node starts and closes it. To wait for
+   * `raftctl init`, it needs a function that makes a new one at each call. Pass `listen`, `tls` and `access` to the transport
    * instead of `start`. Its `reload` gets the policy of `accessFile`, and each change of that file or of `tlsCert`.
    * Default: WebSockets.
    */
@@ -110,14 +109,13 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    */
   readonly listen?: string;
   /**
-   * Whether this node joins a running cluster. It then waits for `raftctl add`, or with shards gets replicas by itself.
-   * The manual bootstrap does not need it. Default: false.
+   * Whether this node never begins a cluster by itself, and reads no `restore`. Without it, an empty node joins the
+   * cluster of its `members` too. Default: false.
    */
   readonly join?: boolean;
   /**
-   * The cluster id that `raftctl recover` printed. Set it on all nodes of the recovered cluster, unless they use the
-   * manual bootstrap. A node with this option never bootstraps a cluster. Default: derived from `cluster` and
-   * `members`.
+   * The id of the cluster, as `raftctl info` prints it. A node with this option joins only that cluster, and begins
+   * none. Default: the id in the folder, or that of the members.
    */
   readonly clusterId?: string;
   /** Fixed certificates, as `{ ca, cert, key }`, instead of the files of `tlsCert`. New ones need a restart. */
@@ -176,9 +174,4 @@ export interface CheckedOptions extends NodeOptions {
 /** Names the option `restore` in messages. */
 export function restoreName({ restore }: CheckedOptions): string | undefined {
   return typeof restore === 'object' ? 'the archive' : restore;
-}
-
-/** Whether an empty node waits for its cluster. */
-export function isManual({ bootstrap, backup, restore }: CheckedOptions): boolean {
-  return bootstrap === 'manual' || initializesItself(backup, restore);
 }

@@ -13,11 +13,7 @@ import {
   aTransport,
   checkHostSettings,
   hasMethods,
-  isFalsy,
-  isNull,
   isObject,
-  lenient,
-  lenientBoolean,
   type OptionRules,
   oneOf,
   readLog,
@@ -32,7 +28,7 @@ import type { TlsOptions } from '@lolraft/transport-ws';
 import { checkClusterName } from '../cluster-check.js';
 import { checkGroupName } from '../groups/names.js';
 import { idOf } from './network.js';
-import { type CheckedOptions, isManual, type NodeOptions } from './options.js';
+import { type CheckedOptions, type NodeOptions } from './options.js';
 import { dataDirectoryOf } from './stores.js';
 
 /** The options that only some kinds of app have. */
@@ -78,26 +74,18 @@ const RULES: Rules = {
   },
   dev: aBoolean,
   bootstrap: oneOf('auto', 'manual'),
-  autoRenew: lenient(aBoolean, isNull),
+  autoRenew: aBoolean,
   signal: rule('an AbortSignal', (value) => value instanceof AbortSignal),
-  folder: lenient(refined(aString, warnIfNotLocal), isNull),
+  folder: refined(aString, warnIfNotLocal),
   clusterId: refined(aString, clusterId),
   storage: (value, name, warn) =>
     (typeof value === 'object' ? aStorage : oneOf(...STORAGE_NAMES, 'memory'))(value, name, warn),
-  address: lenient(aString, isNull),
+  address: aString,
   // The constructor of the transport checks the contents of `listen`, `tls` and `access`, and opens nothing.
-  listen: lenient(
-    rule('host:port or a port', (value) => isPortOrText(value) || isObject(value)),
-    isNull,
-  ),
-  // A wrong value stays, so that the node does not listen without TLS.
-  tls: lenient(
-    rule<TlsOptions>(
-      'an object with cert and key',
-      (value) => isObject(value) && value['cert'] !== undefined && value['key'] !== undefined,
-    ),
-    (value) => value !== null,
-    (value) => (value === false ? undefined : (value as TlsOptions)),
+  listen: rule('host:port or a port', (value) => isPortOrText(value) || isObject(value)),
+  tls: rule<TlsOptions>(
+    'an object with cert and key',
+    (value) => isObject(value) && value['cert'] !== undefined && value['key'] !== undefined,
   ),
   access: rule(
     'a policy with lists of tokens and certificates, such as from parseAccessFile',
@@ -105,24 +93,21 @@ const RULES: Rules = {
       isObject(value) &&
       [value['tokens'], value['certificates']].every((list) => Array.isArray(list) && list.every(isObject)),
   ),
-  join: lenientBoolean,
+  join: aBoolean,
   tlsCert: aFile,
   tlsKey: aFile,
   tlsCa: aFile,
   tlsRequire: oneOf('peers', 'everybody', 'nobody'),
-  tlsNodeName: lenient(aString, isNull),
+  tlsNodeName: aString,
   accessFile: aFile,
-  credential: lenient(rule('a token', isText)),
-  endOnSignals: lenientBoolean,
-  snapshots: lenient(aSnapshotStore, isFalsy),
-  transport: lenient(
-    (value, name, warn) =>
-      typeof value === 'function'
-        ? () => aTransport((value as () => unknown)(), `the result of ${name}`, warn)
-        : aTransport(value, name, warn),
-    isNull,
-  ),
-  clientTransport: lenient(aClientTransport, isNull),
+  credential: rule('a token', isText),
+  endOnSignals: aBoolean,
+  snapshots: aSnapshotStore,
+  transport: (value, name, warn) =>
+    typeof value === 'function'
+      ? () => aTransport((value as () => unknown)(), `the result of ${name}`, warn)
+      : aTransport(value, name, warn),
+  clientTransport: aClientTransport,
   services: servicesRule,
   restore: rule(
     'the path of a file from "raftctl snapshot save", of an archive, or of a SQLite database',
@@ -137,7 +122,7 @@ const RULES: Rules = {
   groups: refined(rule<readonly string[]>("a list of names, such as ['eu', 'us']", Array.isArray), (names) =>
     names.forEach(checkGroupName),
   ),
-  sqlite: lenient(rule("the name of a module, such as 'node:sqlite'", (value) => typeof value === 'string')),
+  sqlite: rule("the name of a module, such as 'node:sqlite'", (value) => typeof value === 'string'),
   http: refined(rule<number | string>('host:port or a port', isPortOrText), (value) => listenAddress(String(value))),
   statusPage: aBoolean,
   timeout: aDuration,
@@ -176,11 +161,6 @@ function checkCombinations(options: CheckedOptions & Pick<AppOptions, 'groups'>)
     throw new InvalidArgumentError('statusPage needs http, which says where to serve it, such as http: 9464');
   if ((transport === undefined) !== (clientTransport === undefined))
     throw new InvalidArgumentError('transport and clientTransport go together: give both, or neither');
-  if (isManual(options) && typeof transport === 'object')
-    throw new InvalidArgumentError(
-      `${options.bootstrap === 'manual' ? 'the manual bootstrap' : 'a node with restoreIfEmpty'} listens twice, ` +
-        'so transport must be a function, such as () => new GrpcTransport(options)',
-    );
   const ignored = (['listen', 'tls', 'access'] as const).find((name) => options[name] !== undefined);
   if (transport !== undefined && ignored !== undefined)
     throw new InvalidArgumentError(`${ignored} is for the default transport: give it to your own transport instead`);

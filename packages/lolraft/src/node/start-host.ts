@@ -2,7 +2,6 @@ import { addAdvice } from '@lolraft/raft-client/internal';
 import { type Health, isPassed } from '@lolraft/node';
 import {
   type AppParts,
-  clusterNameService,
   type Composition,
   initializesItself,
   type Membership,
@@ -13,14 +12,13 @@ import {
   textLog,
 } from '@lolraft/node/internal';
 import type { MaybePromise, RaftHost, RestoreSource } from '@lolraft/raft-core';
-import { classifyStore, errorMessage } from '@lolraft/raft-core/internal';
-import { recordFolderName } from './folder-name.js';
-import { ClusterIdentity } from './identity.js';
+import { classifyStore } from '@lolraft/raft-core/internal';
+import { bootstrapOf, clusterRule } from './cluster-rule.js';
 import { type Network, networkOf } from './network.js';
 import { openBucket } from './open-bucket.js';
-import { type CheckedOptions, isManual, restoreName } from './options.js';
+import { type CheckedOptions, restoreName } from './options.js';
 import { Shutdown } from './shutdown.js';
-import { DIRECTORY } from './stored-shards.js';
+import { checkRestoredBefore, checkShards, DIRECTORY } from './check-stored.js';
 import { openStores } from './stores.js';
 
 /** Milliseconds for which a shutdown lets pending calls finish. */
@@ -79,7 +77,6 @@ export interface StartedHost {
  */
 export async function startHost(kind: AppKind, options: CheckedOptions): Promise<StartedHost> {
   const {
-    cluster: name,
     restore: source,
     http,
     statusPage,
@@ -95,24 +92,17 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
   const { id, transport, clientTransport: clients, security } = network;
   const stores = await openStores(options, id).catch(throwWithAdvice);
   const { storage, snapshots } = stores;
-  const identity = new ClusterIdentity(
-    isManual(options) ? { ...options, bootstrap: 'manual' } : options,
-    network,
-    stores,
-    kind.group,
-  );
   // A user's transport may have restrictions of its own.
   const isRestricted = (security.access ?? options.transport) !== undefined || security.tls?.require === 'everybody';
   const monitoring = new Monitoring({ id, statusPage, isRestricted });
   if (options.drill === true) monitoring.notes.push({ name: 'drill', kind: 'drill', problem: () => DRILL });
-  let isNew = false;
   const run = async (signal: AbortSignal): Promise<RunningNode> => {
     if (http !== undefined) await monitoring.listen({ listen: String(http) }, log);
     return await runNode({
       id,
-      cluster: identity,
+      cluster: clusterRule(options, network, stores, kind.group),
       appName: kind.appName,
-      bootstrap: options.bootstrap,
+      isAutomatic: bootstrapOf(options) === 'auto',
       autoRenew: options.autoRenew,
       groups: [kind.group],
       storage,
@@ -131,20 +121,20 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
         restorePlan: kind.restorePlan,
         openSent: (sent, warn) => kind.openBackup(sent, warn),
         async open(stored, fetch) {
+          checkShards(stored, kind.group, stores.name, source !== undefined);
+          if (source === undefined || options.join === true) return undefined;
           const store = classifyStore(stored);
-          isNew = store.kind === 'empty' && !store.hasJoinedShards;
-          return source !== undefined && isNew && options.join !== true
-            ? kind.openBackup(await fetch(source))
-            : undefined;
+          if (store.kind === 'empty' && !store.hasJoinedShards) return await kind.openBackup(await fetch(source));
+          checkRestoredBefore(stored, stores.name, options);
+          return undefined;
         },
       },
       archive: options.drill === true && !initializesItself(options.backup, source) ? undefined : options.backup,
       isDrill: options.drill,
       async compose(membership, restore) {
-        if (isNew) await recordFolderName(stores, name);
         const app = await kind.compose(membership, restore, network);
         return {
-          app: { ...app, services: (host) => [clusterNameService(name), ...(app.services?.(host) ?? [])] },
+          app,
           host: {
             transport,
             forward: { transport: clients },
@@ -170,7 +160,6 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
   const shutdown = new Shutdown({ run, release, health: monitoring.health, log: print }, options.endOnSignals ?? true);
   const host = await shutdown.started().catch(throwWithAdvice);
   const close = (): Promise<void> => shutdown.close();
-  watchBootstrap(host, identity, options, close);
   return {
     host,
     network,
@@ -184,36 +173,6 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
 
 function throwWithAdvice(error: unknown): never {
   throw addAdvice(error);
-}
-
-/** Stops a new node that would bootstrap a second cluster, and names the options that are wrong. */
-function watchBootstrap(
-  host: RaftHost,
-  identity: ClusterIdentity,
-  options: CheckedOptions,
-  close: () => Promise<void>,
-): void {
-  const { log } = options;
-  const onBlocked = async (): Promise<void> => {
-    const block = await identity.explainBlock(host.clusterId);
-    if (block === undefined || host.status().some(({ leader, failure }) => (leader ?? failure) !== undefined)) return;
-    log(block.advice);
-    if (block.mustStop) await close();
-  };
-  host.events.on('otherCluster', ({ peer, cluster }) => {
-    if (identity.beganWithFewer(cluster)) host.smallerClusterAt(peer);
-  });
-  host.events.on('latecomer', ({ peer }) => {
-    if (options.restore === undefined) return;
-    log(
-      `${peer} has the data of an earlier restore, so this node waits for a leader of that cluster. To restore ` +
-        'again, stop all nodes, and start each with a new folder. If folders were lost, remove nothing, and read ' +
-        'docs/runbooks/damaged-directory.md',
-    );
-  });
-  host.events.on('bootstrapBlocked', () => {
-    onBlocked().catch((error: unknown) => log(`the check for another cluster failed: ${errorMessage(error)}`));
-  });
 }
 
 function healthOf(health: Health): NodeHealth {

@@ -10,7 +10,14 @@ import {
   RaftError,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { backoff, errorMessage, raceAbort, type WaitingControl, readResourceHeader } from '@lolraft/raft-core/internal';
+import {
+  backoff,
+  errorMessage,
+  type InitRequest,
+  raceAbort,
+  type WaitingControl,
+  readResourceHeader,
+} from '@lolraft/raft-core/internal';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import type { RestoreFiles } from '../backup/restore-files.js';
 import type { Log } from '../log/log.js';
@@ -22,9 +29,9 @@ import { isDamage } from './segment.js';
 import { errorCode } from '@lolraft/storage-kit';
 import type { RestorePoint } from './restore-point.js';
 
-/** Milliseconds after which the archive counts as unreadable, unless the node waits for it. */
+/** Milliseconds after which the archive counts as unreadable, unless `restoreIfEmpty` waits for it. */
 const TIMEOUT = 15_000;
-/** Milliseconds between two attempts of `restoreIfEmpty`. */
+/** Milliseconds between two attempts to read the archive, or to restore it. */
 const RETRY = { min: 250, max: 5_000 } as const;
 /** After a failed restore, the pause is this many times its duration, so that an operator's own restore gets a turn. */
 const RESTORE_PAUSE_FACTOR = 10;
@@ -42,6 +49,11 @@ export interface BootstrapCheckOptions {
   readonly signal: AbortSignal;
 }
 
+/** What an archive has of a cluster. `why` says why no empty cluster may be created, and what to do. */
+export type ArchiveFinding =
+  | { readonly type: 'nothing' }
+  | { readonly type: 'backup' | 'unreadable'; readonly why: string };
+
 export class BootstrapCheck {
   readonly restoreIfEmpty: boolean;
   readonly #options: BootstrapCheckOptions;
@@ -58,23 +70,40 @@ export class BootstrapCheck {
     return this.#whyNotInitialized;
   }
 
-  /**
-   * Why no empty cluster may be created; undefined if one may.
-   * @throws {RaftError} with `restoreIfEmpty`, if the archive does not show that.
-   */
-  async refusal(): Promise<string | undefined> {
-    const { archive, log, signal } = this.#options;
-    let own: ListedHistory | undefined;
+  /** @throws {IdentityMismatchError} with `restoreIfEmpty`, if the archive has a backup of unknown origin. */
+  async read(isLimited = !this.restoreIfEmpty, signal = this.#options.signal): Promise<ArchiveFinding> {
     try {
-      const limited = this.restoreIfEmpty ? signal : AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT)]);
-      own = await raceAbort(this.#findOwn(limited), limited);
-    } catch (err) {
-      if (signal.aborted || err instanceof IdentityMismatchError) throw err;
-      const text = `the archive ${archive.location} cannot be read`;
-      if (this.restoreIfEmpty) throw new UnavailableError(`${text}: ${errorMessage(err)}`, 'not_applied', err);
-      log.warn({ err }, `${text}, so this node starts without knowing whether its cluster has a backup`);
+      const limited = isLimited ? AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT)]) : signal;
+      const own = await raceAbort(this.#findOwn(limited), limited);
+      if (own === undefined) return { type: 'nothing' };
+      return { type: 'backup', why: this.#advice(`has a backup of this cluster, ${historyText(own)}`) };
+    } catch (error) {
+      if (this.#options.signal.aborted || error instanceof IdentityMismatchError) throw error;
+      const why =
+        `the archive ${this.#options.archive.location} cannot be read: ${errorMessage(error)}. It may have a backup, ` +
+        'so no empty cluster is created. To create one anyway, run "raftctl init --skip-unreadable-archive"';
+      return { type: 'unreadable', why };
     }
-    return own && this.#advice(`has a backup of this cluster, ${historyText(own)}`);
+  }
+
+  /** Resolves once the archive can be read, or `signal` fires. */
+  async untilReadable(signal: AbortSignal): Promise<void> {
+    for (let attempts = 1; !signal.aborted; attempts++) {
+      await sleep(backoff(RETRY, attempts, Math.random), signal);
+      if (!signal.aborted && (await this.read(true, signal)).type !== 'unreadable') return;
+    }
+  }
+
+  /** @throws {RaftError} unless the archive allows an empty cluster. */
+  async checkEmpty({ skipsUnreadableArchive = false }: InitRequest): Promise<void> {
+    const finding = await this.read(skipsUnreadableArchive || !this.restoreIfEmpty);
+    if (finding.type === 'backup') throw new IdentityMismatchError(finding.why);
+    if (finding.type === 'nothing') return;
+    if (!skipsUnreadableArchive) throw new UnavailableError(finding.why, 'not_applied');
+    this.#options.log.warn(
+      {},
+      `"raftctl init" skips the archive ${this.#options.archive.location}, which cannot be read`,
+    );
   }
 
   #advice(finding: string): string {
@@ -150,7 +179,9 @@ export class BootstrapCheck {
       try {
         // While a member runs, the archive may still get entries.
         await node.checkMembers();
-        if ((await this.refusal()) !== undefined) {
+        const finding = await this.read();
+        if (finding.type === 'unreadable') throw new UnavailableError(finding.why, 'not_applied');
+        if (finding.type === 'backup') {
           restoringSince = performance.now();
           const point = await files.find(archive, {}).finally(() => files.pause());
           this.#checkVoters(point);

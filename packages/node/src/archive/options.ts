@@ -93,7 +93,7 @@ const BACKUP_RULES: OptionRules<BackupOptions, Omit<BackupOptions, 'retention'> 
 /** Checks the options of continuous backup, and fills in the defaults. @throws {InvalidArgumentError} */
 export function readBackup(value: unknown, warn: Warn): CheckedBackup {
   const input = rule<BackupOptions>("an object, such as { to: '/backups' }", isObject)(value, 'backup', warn);
-  const checked = readOptions('backup', input, BACKUP_RULES, { warn, only: true, prefix: 'backup.' });
+  const checked = readOptions('backup', input, BACKUP_RULES, { warn, only: true, exact: true, prefix: 'backup.' });
   const { to, every = DAY, retention, logInterval = 2_000, prune = true, restoreIfEmpty = false } = checked;
   const { keep = Math.min(7, Math.ceil((retention ?? Infinity) / every)) } = checked;
   // This also catches minutes that were meant as months.
@@ -132,7 +132,7 @@ const RESTORE_RULES: OptionRules<RestoreOptions> = {
 /** Checks what to restore, without reading it. @throws {InvalidArgumentError} */
 export function checkRestore(source: unknown, warn: Warn): void {
   if (typeof source === 'string') checkArchive(source, 'restore');
-  else limitsOf(readOptions('restore', source, RESTORE_RULES, { warn, only: true, prefix: 'restore.' }));
+  else limitsOf(readOptions('restore', source, RESTORE_RULES, { warn, only: true, exact: true, prefix: 'restore.' }));
 }
 
 /** `checkRestore` before a start. A node with data does not read its backup, so a mistake must not stop it. */

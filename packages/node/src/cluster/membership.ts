@@ -1,23 +1,19 @@
-import type { Peer } from '@lolraft/raft-client/client/internal';
-import { DEFAULT_GROUP, type MemberOption, type RaftHost, type StoredState } from '@lolraft/raft-core';
-import { isBootstrapRecord, type Membership } from '@lolraft/raft-core/internal';
+import { DEFAULT_GROUP, type GroupId, type RaftHost } from '@lolraft/raft-core';
+import { isBootstrapRecord, type Membership, type StartRule } from '@lolraft/raft-core/internal';
 import { type Log, notice } from '../log/log.js';
 
 export type { Membership };
 
-/** How a node finds its cluster. `start` and `serve` derive the id of a new one differently. */
-export interface ClusterRule {
-  readonly name: string;
-  /** The initial members; empty for a node that only has `join`. */
-  readonly members: readonly MemberOption[];
-  /** The addresses of some members, without their ids. */
-  readonly join?: readonly string[] | undefined;
-  /** The id that a manual bootstrap must give the cluster. */
-  readonly clusterId?: string | undefined;
-  /** @returns Undefined if the manual bootstrap decides. @throws {RaftError} that says which option to change. */
-  resolve(stored: StoredState, signal: AbortSignal): Promise<Membership | undefined>;
-  /** Why a waiting node must not join the cluster of this peer. */
-  refusalOf?(peer: Peer): string | undefined;
+/** What the options of `start` or `serve` say about the cluster of a node. Only `planStart` draws conclusions. */
+export interface ClusterRule extends StartRule {
+  /** Names the store in messages, such as `the folder data/n1`. */
+  readonly storeText: string;
+  /** The folder that records the name of the cluster. Undefined if the store has none. */
+  readonly folder: string | undefined;
+  /** Milliseconds for which a node that only joins waits for a member to respond. */
+  readonly joinTimeout: number;
+  /** The cluster of a node that needs no bootstrap, because its options have the whole bootstrap record. */
+  readonly fixed?: ((store: string) => Membership) | undefined;
 }
 
 /** Logs the command that adds this node, for each group that it is waiting to join. */
@@ -39,4 +35,12 @@ export function logWaiting(
     const hint = `for a dead member, use raftctl replace; if this node is a member that lost its disk: ${renewal}`;
     notice(log, { group, hint }, `waits to be added to the cluster: ${command}`);
   }
+}
+
+/** Whether the automatic bootstrap of `group` still waits until all its members have said that they are empty. */
+export function awaitsMembers(host: RaftHost, group: GroupId): boolean {
+  const replica = host.groups.get(group);
+  if (replica === undefined || replica.hasBootstrapRecord) return false;
+  const { leader, failure, membership } = replica.status();
+  return (leader ?? failure) === undefined && membership.members.length > 0;
 }

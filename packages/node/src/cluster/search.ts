@@ -24,8 +24,6 @@ export interface SearchOptions {
   readonly addresses: readonly string[];
   /** A group that the members run. */
   readonly group: string;
-  /** Only nodes of `start` have a name. Others may refuse that request, as one for an unknown method. */
-  readonly withNames?: boolean;
   readonly clients: ClientTransport;
   readonly credential?: string | undefined;
   readonly signal?: AbortSignal | undefined;
@@ -33,7 +31,7 @@ export interface SearchOptions {
 
 /** Starts a probe of each address. All end after `timeout` milliseconds, or once `use` has its result. */
 async function withProbes<T>(
-  { addresses, group, withNames = false, clients, credential, signal }: SearchOptions,
+  { addresses, group, clients, credential, signal }: SearchOptions,
   timeout: number,
   use: (probes: Promise<Peer>[]) => Promise<T>,
 ): Promise<T> {
@@ -45,7 +43,7 @@ async function withProbes<T>(
     const call = { signal: (ends[i] as AbortController).signal, ...(credential !== undefined && { credential }) };
     try {
       const connection = await clients.connect(address, call);
-      return await fetchPeer(connection, address, group, call, withNames).finally(() => connection.close());
+      return await fetchPeer(connection, address, group, call).finally(() => connection.close());
     } catch (error) {
       if (!(error instanceof RaftError || call.signal.aborted)) throw error;
       const reason = call.signal.aborted ? 'no response' : errorMessage(error);

@@ -1,33 +1,33 @@
 // The I/O around `planStart`: gather facts, plan, act.
-import { AbortedError, systemClock, waitFor } from '@lolraft/raft-core';
+import { AbortedError, type StoredState, systemClock, waitFor } from '@lolraft/raft-core';
 import {
   bootstrapConfiguration,
+  classifyStore,
+  derivedId,
   type Membership,
   mustCheckArchive,
   planStart,
   type StartFacts,
   type StartPlan,
-  type StoreClass,
 } from '@lolraft/raft-core/internal';
-import type { BootstrapCheck } from '../archive/bootstrap-check.js';
+import type { ArchiveFinding, BootstrapCheck } from '../archive/bootstrap-check.js';
 import type { Log } from '../log/log.js';
 import type { ClusterRule } from './membership.js';
-import { probePeers } from './search.js';
+import { findCluster, probePeers } from './search.js';
+import { readStoredName, writeStoredName } from './stored-name.js';
 import { type WaitOptions, waitForCluster } from './wait.js';
 
 /** Milliseconds between two plans of a node that cannot listen while it waits. */
 const PLAN_INTERVAL = 1_000;
 
 export interface StartOptions extends Omit<WaitOptions, 'transport'> {
-  readonly store: StoreClass;
-  /** The result of `ClusterRule.resolve`. */
-  readonly configured: Membership | undefined;
+  readonly stored: StoredState;
   readonly archive: BootstrapCheck | undefined;
   /** Undefined if the node has only one transport, which the host needs. */
   readonly transport: WaitOptions['transport'] | undefined;
 }
 
-type FinalPlan = Extract<StartPlan, { readonly membership: Membership }> & Pick<WaitOptions, 'restore'>;
+export type FinalPlan = Extract<StartPlan, { readonly membership: Membership }> & Pick<WaitOptions, 'restore'>;
 
 /**
  * Follows the start plan until the host can start.
@@ -35,54 +35,55 @@ type FinalPlan = Extract<StartPlan, { readonly membership: Membership }> & Pick<
  * @throws {RaftError} if the plan refuses the start.
  */
 export async function followStartPlan(rule: ClusterRule, options: StartOptions, log: Log): Promise<FinalPlan> {
-  const { store, configured, archive, transport, ...wait } = options;
+  const { stored, archive, transport, ...wait } = options;
   const { id, signal } = wait;
-  const { name, members, clusterId } = rule;
+  const { name, members, folder } = rule;
   // The host checks the members only if it bootstraps with them.
-  if (configured === undefined) bootstrapConfiguration(members);
+  if (rule.bootstrap === 'manual') bootstrapConfiguration(members);
+  const addresses = rule.join ?? members.filter((member) => member.id !== id).map(({ address }) => address);
+  const search = { ...wait, addresses };
   let { restore } = wait;
   let facts: StartFacts = {
-    id,
-    store,
-    members,
-    clusterId,
-    configured,
+    rule,
+    store: classifyStore(stored),
+    storeText: rule.storeText,
+    storedName: folder === undefined ? undefined : await readStoredName(folder),
+    found: rule.fixed?.(stored.store),
     hasBackup: restore !== undefined,
     archive: archive && 'unknown',
   };
   const check = mustCheckArchive(facts) ? archive : undefined;
-  if (check?.restoreIfEmpty === true && configured?.initial === 'existing')
+  if (check?.restoreIfEmpty === true && rule.bootstrap === 'never')
     log.warn(
       {},
       'this node is set to join an existing cluster, so it restores no backup. ' +
         'If all members are empty, remove its cluster id or join',
     );
-  let refusal: string | undefined;
+  let finding: ArchiveFinding | undefined;
   for (;;) {
     const plan = planStart(facts);
     if (plan.type === 'refuse') throw plan.error;
     if ('membership' in plan) {
-      // Only the options have the name of a cluster that comes from the store or from a wait.
-      const { membership } = plan;
-      const cluster = membership === configured ? membership.cluster : { name, ...membership.cluster };
-      return { type: plan.type, membership: { ...membership, cluster }, restore };
+      await recordName(rule, facts, plan.type);
+      // Only the options have the name of a cluster that comes from the store or from a member.
+      const cluster = { ...(name !== undefined && { name }), ...plan.membership.cluster };
+      return { type: plan.type, membership: { ...plan.membership, cluster }, restore };
     }
-    if (plan.type === 'gather' && plan.fact === 'peers') {
-      const addresses = members.filter((member) => member.id !== id).map(({ address }) => address);
-      const peers = await probePeers({ ...wait, addresses });
-      facts = { ...facts, peerHasCluster: peers.some(({ hasBootstrapped }) => hasBootstrapped) };
-    } else if (plan.type === 'gather') {
-      refusal = await check?.refusal();
-      if (refusal !== undefined) log.error({}, refusal);
-      facts = { ...facts, archive: refusal === undefined ? 'nothing' : 'backup' };
-    } else if (transport === undefined) {
-      await waitFor(systemClock(), PLAN_INTERVAL, signal);
-      if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
-      facts = { ...facts, peerHasCluster: undefined };
+    if (plan.type === 'gather' && plan.fact === 'peers') facts = { ...facts, peers: await probePeers(search) };
+    else if (plan.type === 'gather' && plan.fact === 'firstPeer')
+      facts = { ...facts, peers: [await findCluster(search, rule.joinTimeout, log)] };
+    else if (plan.type === 'gather') {
+      const former = finding?.type;
+      finding = await check?.read();
+      if (finding !== undefined && finding.type !== 'nothing' && finding.type !== former) log.warn({}, finding.why);
+      facts = { ...facts, archive: finding?.type };
     } else {
-      const cause = { reason: plan.reason, refusal, check };
-      const end = await waitForCluster(rule, { ...wait, transport }, cause, log);
-      if (end === 'unreadable') facts = { ...facts, peerHasCluster: true };
+      const cause = { finding: finding?.type === 'nothing' ? undefined : finding, check };
+      const end = transport && (await waitForCluster(rule, { ...wait, transport }, cause, log));
+      if (transport === undefined) await waitFor(systemClock(), PLAN_INTERVAL, signal);
+      if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+      if (end === undefined)
+        facts = { ...facts, peers: undefined, archive: facts.archive === 'unreadable' ? 'unknown' : facts.archive };
       else {
         const { restore: sent, ...found } = end;
         restore = sent ?? restore;
@@ -90,4 +91,15 @@ export async function followStartPlan(rule: ClusterRule, options: StartOptions, 
       }
     }
   }
+}
+
+/** A folder with data gets a name only if its cluster id proves that name. The options may be those of another app. */
+async function recordName(
+  rule: ClusterRule,
+  { store, storedName }: StartFacts,
+  type: FinalPlan['type'],
+): Promise<void> {
+  const { name, folder } = rule;
+  if (name === undefined || folder === undefined || name === storedName) return;
+  if (type !== 'open' || store.identity?.cluster === derivedId(rule)) await writeStoredName(folder, name);
 }

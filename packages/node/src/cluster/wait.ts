@@ -1,16 +1,9 @@
 // The wait of a node without a cluster.
 import { checkedTransport, fetchPeer } from '@lolraft/raft-client/client/internal';
 import { refusalRemedy, withAdvice } from '@lolraft/raft-client/internal';
-import {
-  AbortedError,
-  IdentityMismatchError,
-  type Initialized,
-  type InitOptions,
-  UnavailableError,
-  waitForInit,
-} from '@lolraft/raft-core';
-import type { WaitReason } from '@lolraft/raft-core/internal';
-import type { BootstrapCheck } from '../archive/bootstrap-check.js';
+import { AbortedError, type Initialized, type InitOptions, UnavailableError, waitForInit } from '@lolraft/raft-core';
+import { derivedId, refusalOfPeer } from '@lolraft/raft-core/internal';
+import type { ArchiveFinding, BootstrapCheck } from '../archive/bootstrap-check.js';
 import { type Log, notice } from '../log/log.js';
 import type { ClusterRule } from './membership.js';
 
@@ -20,17 +13,15 @@ export interface WaitOptions extends Omit<InitOptions, 'members' | 'hooks'> {
 }
 
 interface WaitCause {
-  readonly reason: WaitReason;
-  /** With the reason `backup`: what the archive has, and what to do. */
-  readonly refusal: string | undefined;
+  /** What keeps an automatic bootstrap from beginning. Undefined if the bootstrap is manual. */
+  readonly finding: Exclude<ArchiveFinding, { readonly type: 'nothing' }> | undefined;
   /** Defined if the archive must be checked before an empty cluster is created. */
   readonly check: BootstrapCheck | undefined;
 }
 
 /**
  * Listens until the node has a cluster, from `raftctl init` or from another member.
- * @returns `unreadable` if a member runs a cluster, but does not let this node read which. That ends only the wait of
- * an automatic bootstrap, whose options name the cluster.
+ * @returns Undefined if the node has waited for an unreadable archive, and can read that now.
  * @throws {AbortedError} once `signal` fires.
  */
 export async function waitForCluster(
@@ -38,23 +29,25 @@ export async function waitForCluster(
   options: WaitOptions,
   cause: WaitCause,
   log: Log,
-): Promise<Initialized | 'unreadable'> {
+): Promise<Initialized | undefined> {
   const { id, group, signal } = options;
   const { name, members, clusterId } = rule;
-  const { reason, check } = cause;
+  const { finding, check } = cause;
   const logged = new Set<string>();
   const ended = new AbortController();
-  let result: Initialized | 'unreadable' | undefined;
+  let result: Initialized | undefined;
+  const endWait = (): void => ended.abort();
+  const join = (cluster: string): void => {
+    result ??= { cluster: { id: cluster }, initial: 'existing', members };
+    endWait();
+  };
   const clients = checkedTransport(options.clients, options.credential, async (connection, call, address) => {
-    if (rule.refusalOf === undefined) return undefined;
     try {
       const peer = await fetchPeer(connection, address, group, call);
-      const refusal = rule.refusalOf(peer);
+      const refusal = refusalOfPeer(rule, peer);
       // `waitForInit` finds only nodes that run the group. With a backup, only those show whether a join is safe.
-      if (refusal === undefined && !peer.runsGroup && peer.hasBootstrapped && options.restore === undefined) {
-        result = { cluster: { id: peer.clusterId }, initial: 'existing', members };
-        ended.abort();
-      }
+      if (refusal === undefined && !peer.runsGroup && peer.hasBootstrapped && options.restore === undefined)
+        join(peer.clusterId);
       const line = `${address} ${refusal}`;
       if (refusal !== undefined && !logged.has(line)) log.error({}, line);
       logged.add(line);
@@ -80,32 +73,32 @@ export async function waitForCluster(
         { peer, why: `${why}: ${refusalRemedy(refusal, id, peer).advice}` },
         'cannot ask a member for its cluster',
       ),
-    onWaiting: () => notice(log, {}, waitingText(rule, id, reason, initializer)),
+    onWaiting: () => void (finding === undefined && notice(log, {}, waitingText(rule, initializer))),
     hooks: check && {
-      async checkEmpty() {
-        const refusal = await check.refusal();
-        if (refusal !== undefined) throw new IdentityMismatchError(refusal);
+      checkEmpty: (request) => check.checkEmpty(request),
+      onListening(node) {
+        if (id === initializer) void check.initialize(node);
+        // It rejects only if the node stops, which ends the wait too.
+        if (finding?.type === 'unreadable') void check.untilReadable(node.signal).then(endWait, endWait);
       },
-      onListening: (node) => void (id === initializer && check.initialize(node)),
+      // A member has a cluster, and does not say which. Only the automatic bootstrap knows an id to try.
       onUnreadableMember() {
-        if (reason !== 'backup') return;
-        result ??= 'unreadable';
-        ended.abort();
+        const derived = finding && derivedId(rule);
+        if (derived !== undefined) join(derived);
       },
-      whyWaiting: () => cause.refusal ?? check.whyNotInitialized ?? handover,
+      whyWaiting: () => finding?.why ?? check.whyNotInitialized ?? handover,
     },
     signal: AbortSignal.any([signal, ended.signal]),
   }).catch((error: unknown) => {
-    if (result === undefined || !(error instanceof AbortedError)) throw error;
+    if (!ended.signal.aborted || !(error instanceof AbortedError)) throw error;
     return result;
   });
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
   return found;
 }
 
-function waitingText({ members }: ClusterRule, id: string, reason: WaitReason, initializer?: string): string {
-  if (reason === 'backup') return 'this node waits for a member, or a restore';
-  const finding = 'no member has a cluster yet, or none responds';
+function waitingText({ id, members }: ClusterRule, initializer: string | undefined): string {
+  const finding = 'this node waits for its cluster: no member has one yet, or none responds';
   if (initializer !== undefined) return `${finding}. If all are empty, ${initializer} looks for a backup`;
   const endpoint = (members.find((member) => member.id === id) ?? members[0])?.address;
   return (

@@ -4,6 +4,7 @@ import {
   ClosedError,
   CorruptionError,
   type GroupId,
+  RaftError,
   type RaftGroup,
   type RaftHost,
   StorageFailedError,
@@ -98,6 +99,7 @@ export class Health implements Disposable {
       // A response proves that the event loop runs.
       ok('event-loop'),
       { name: 'storage', problem: storage && failureText(storage) },
+      ...(failures.some(isLostApp) ? [{ name: 'app', problem: 'the app is lost: read why in the log' }] : []),
       ...runChecks(this.#options.live),
     ];
   }
@@ -180,6 +182,13 @@ function failureText(failure: Error): string {
 function isStorageFailure(failure: Error | undefined): boolean {
   if (!(failure instanceof AppFailedError)) return failure instanceof StorageFailedError;
   return failure.cause instanceof StorageFailedError || failure.cause instanceof CorruptionError;
+}
+
+/** An app in another process has become unavailable. A restart of the node gets a new one. */
+function isLostApp(failure: Error | undefined): boolean {
+  return (
+    failure instanceof AppFailedError && failure.cause instanceof RaftError && failure.cause.code === 'UNAVAILABLE'
+  );
 }
 
 function runChecks(checks: readonly Check[] = []): CheckResult[] {

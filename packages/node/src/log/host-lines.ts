@@ -69,18 +69,17 @@ export const HOST_LINES = [
   line(
     'latecomer',
     'warn',
-    'this data directory is new to a cluster that already exists: it waits for a leader. If this node has lost ' +
-      'its disk, run "raftctl renew" for it. If you are restoring a backup, see docs/runbooks/backup-and-restore.md',
+    'this data directory is new to a cluster that already exists: it waits for a leader. If several nodes have ' +
+      'lost their disks, read docs/runbooks/damaged-directory.md. If you are restoring a backup, see docs/runbooks/backup-and-restore.md',
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),
   line(
     'bootstrapBlocked',
     'error',
-    'a member runs another cluster, so this node bootstraps none. To add this node to that cluster: delete its data ' +
-      'directory, which has no data, start it with --join (in an app, join: true), and run "raftctl add", or ' +
-      '"raftctl renew" if it is a member that lost its disk. For a new cluster, give all members ' +
-      'empty directories and the same name, token, members, bootstrap and backup to restore',
+    'a member runs another cluster, so this node bootstraps none. To join that cluster, delete the data directory ' +
+      'of this node, which has no data, and start it again. For a new cluster, give all members empty directories ' +
+      'and the same name, token, members and backup to restore',
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),

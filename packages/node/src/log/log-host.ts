@@ -1,6 +1,7 @@
 import { AWAITS_RENEWAL, isRefusedBlank } from '@lolraft/raft-client/internal';
 import type { GroupId, HostEvents, RaftHost } from '@lolraft/raft-core';
 import { hostOfReplica, hasReason, isReleasedDial } from '@lolraft/raft-core/internal';
+import { awaitsMembers } from '../cluster/membership.js';
 import { type Log, type LogFields, notice } from './log.js';
 import { HOST_LINES, type HostLine } from './host-lines.js';
 
@@ -27,15 +28,29 @@ const ROUTINE_OUTAGE = 10_000;
 
 /** Logs a host's events, as `HOST_LINES` defines them. */
 export function logHost(host: Pick<RaftHost, 'events'>, log: Log): void {
-  logEvents(host, log, () => false);
+  logEvents(
+    host,
+    log,
+    () => false,
+    () => false,
+  );
 }
 
-/** Like `logHost`, for a host with shards. That restarts an empty replica by itself, so its refusal is not fatal. */
-export function logShardedHost(host: Pick<RaftHost, 'events' | 'groups'>, log: Log): void {
-  logEvents(host, log, (group) => isRefusedBlank(host.groups.get(group)));
+/** Logs the events of a node's host, and the lack of a leader in `group`, which all initial members run. */
+export function logNode(host: RaftHost, group: GroupId, hasShards: boolean, log: Log): void {
+  // A host with shards restarts an empty replica by itself, so the refusal of that is not fatal.
+  const awaitsRenewal = (id: GroupId): boolean => hasShards && isRefusedBlank(host.groups.get(id));
+  logEvents(host, log, awaitsRenewal, () => awaitsMembers(host, group));
+  logMissingLeader(host, group, log);
 }
 
-function logEvents(host: Pick<RaftHost, 'events'>, log: Log, awaitsRenewal: (group: GroupId) => boolean): void {
+/** @param isAbsenceRoutine Whether the node has a reason of its own to say that a peer is down. */
+function logEvents(
+  host: Pick<RaftHost, 'events'>,
+  log: Log,
+  awaitsRenewal: (group: GroupId) => boolean,
+  isAbsenceRoutine: () => boolean,
+): void {
   const isNotice = notices();
   const isRepeated = repetitions(host.events);
   for (const line of HOST_LINES as readonly HostLine[])
@@ -55,7 +70,7 @@ function logEvents(host: Pick<RaftHost, 'events'>, log: Log, awaitsRenewal: (gro
       // A peer may repeat its fault with every message.
       else log[line.event === 'peerFault' && isRepeated(JSON.stringify(fields)) ? 'debug' : level](fields, message);
     });
-  logRefusals(host, log);
+  logRefusals(host, log, isAbsenceRoutine);
 }
 
 /** Returns a function that says whether a line is one of `NOTICES`. It must see the warnings too. */
@@ -72,17 +87,16 @@ function notices(): (line: HostLine, fields: LogFields) => boolean {
 }
 
 /** Warns if this node is a member of `group`, and knows no leader of it for some seconds. */
-export function logMissingLeader(host: RaftHost, group: GroupId, log: Log): void {
+function logMissingLeader(host: RaftHost, group: GroupId, log: Log): void {
   const connected = new Set<string>([host.id]);
   const timer = setTimeout(() => {
     const { leader, failure, membership } = host.groups.get(group)?.status() ?? {};
     if ((leader ?? failure) !== undefined || membership === undefined || membership.members.length === 0) return;
     const missing = membership.members.filter(({ id }) => !connected.has(hostOfReplica(id)));
     const peers = missing.map(({ id, address }) => `${id} (${address})`).join(', ');
-    log.warn(
-      { group, why: peers === '' ? undefined : `not connected with ${peers}` },
-      'there is no leader yet, and writes wait',
-    );
+    const fields = { group, why: peers === '' ? undefined : `not connected with ${peers}` };
+    if (awaitsMembers(host, group)) notice(log, fields, 'this node is empty, and waits until all members have started');
+    else log.warn(fields, 'there is no leader yet, and writes wait');
   }, NO_LEADER_WARNING).unref();
   let hadLeader = false;
   host.events.on('peerUp', ({ peer }) => void connected.add(peer));
@@ -99,7 +113,7 @@ export const REFUSAL_MESSAGE = 'connection refused';
 /**
  * An unreachable peer is redialled continually, so a repeated refusal is logged at debug level until a peer connects.
  */
-function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log): void {
+function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log, isAbsenceRoutine: () => boolean): void {
   const isRepeated = repetitions(events);
   const failingSince = new Map<string, number>();
   events.on('peerUp', () => failingSince.clear());
@@ -110,7 +124,8 @@ function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log): void {
     const isRoutine = isRoutineEnd(event) && performance.now() - since < ROUTINE_OUTAGE;
     // A peer dials from a new port each time, and one machine may have several peers.
     const key = `${remote.replace(/:\d+$/, '')} ${reason}`;
-    if (log.routine !== undefined && isRoutine) log.routine({ reason, remote }, REFUSAL_MESSAGE);
+    if (isRoutineEnd(event) && isAbsenceRoutine()) log.debug({ reason, remote }, REFUSAL_MESSAGE);
+    else if (log.routine !== undefined && isRoutine) log.routine({ reason, remote }, REFUSAL_MESSAGE);
     else log[isRepeated(key) ? 'debug' : 'warn']({ reason, remote }, REFUSAL_MESSAGE);
   });
 }

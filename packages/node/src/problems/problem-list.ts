@@ -28,7 +28,7 @@ const MAX_SURVEY_TIME = 15_000;
 
 const WAITING = byCommand(
   'raftctl init',
-  'start the other members, and read the log of this node. Only a new cluster with the manual bootstrap needs',
+  'start the other members, and read the log of this node. Only a new cluster needs',
   ', once. If this node has lost its data, read docs/runbooks/damaged-directory.md',
 );
 const OVERDUE = unknownOf(

@@ -1,8 +1,9 @@
-import type { MountedService, RaftHost } from '@lolraft/raft-core';
+import { groupId, type MountedService, type RaftHost } from '@lolraft/raft-core';
 import { CountedMetrics, type MetricSource, prometheusText } from '@lolraft/raft-metrics';
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import type { Check } from '../health/check.js';
 import { clientLimitsCheck, clientLimitsMetrics } from '../health/client-limits.js';
+import { awaitsMembers } from '../cluster/membership.js';
 import { DelayMonitor } from '../health/delay-monitor.js';
 import { Health } from '../health/health.js';
 import { healthRoutesWith } from '../health/routes.js';
@@ -47,6 +48,7 @@ export class Monitoring {
   #delays: DelayMonitor | undefined;
   #sources: readonly MetricSource[] = [];
   #hasStarted = false;
+  #isWaiting = (): boolean => true;
 
   constructor(options: MonitoringOptions) {
     this.#options = options;
@@ -60,7 +62,10 @@ export class Monitoring {
     const problemLog = new ProblemLog(log);
     this.#timer = setInterval(() => {
       this.#problems.poll();
-      problemLog.update(this.#problems.latest().problems, performance.now());
+      // A node that waits for its cluster has said so once. Only its own checks can add something to that.
+      const { problems } = this.#problems.latest();
+      const logged = this.#isWaiting() ? problems.filter(({ check }) => check !== undefined) : problems;
+      problemLog.update(logged, performance.now());
     }, POLL_INTERVAL).unref();
   }
 
@@ -125,6 +130,7 @@ export class Monitoring {
     this.#problems.attach(app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller));
     this.#page?.attach(host, () => app.overview?.());
     this.#hasStarted = true;
+    this.#isWaiting = () => groups.some((group) => awaitsMembers(host, groupId(group)));
   }
 
   /**

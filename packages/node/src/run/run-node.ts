@@ -14,7 +14,7 @@ import {
   type StoredState,
   type Transport,
 } from '@lolraft/raft-core';
-import { type BackupSpool, classifyStore, isBootstrapRecord } from '@lolraft/raft-core/internal';
+import { type BackupSpool, derivedId, isBootstrapRecord } from '@lolraft/raft-core/internal';
 import { Archiver } from '../archive/archiver.js';
 import { openArchive } from '../archive/location.js';
 import type { CheckedBackup, RestoreOptions } from '../archive/options.js';
@@ -23,12 +23,12 @@ import { WaitingListener } from './waiting-listener.js';
 import { RestoreFiles, type RestoreFilesOptions, type SearchArchives } from '../backup/restore-files.js';
 import { fileSpool, type OpenSent } from '../backup/spool.js';
 import { type ClusterRule, logWaiting, type Membership } from '../cluster/membership.js';
-import { identityService } from '@lolraft/raft-client/client/internal';
+import { clusterNameService, identityService } from '@lolraft/raft-client/client/internal';
 import { archiveService, groupRecoveryService } from '@lolraft/raft-client/internal';
 import { followMovedMembers } from '../cluster/search.js';
-import { followStartPlan } from '../cluster/start.js';
+import { type FinalPlan, followStartPlan } from '../cluster/start.js';
 import { containerCheck } from '../health/container-check.js';
-import { logHost, logMissingLeader, logShardedHost } from '../log/log-host.js';
+import { logNode } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
 import { recordArchiveLocation } from '../recovery/archive-location.js';
 import { identityOf, readArchivedWrites } from '../recovery/read-archive.js';
@@ -47,8 +47,9 @@ export interface RunOptions {
   readonly cluster: ClusterRule;
   /** The name of the app, for the archive. */
   readonly appName?: string | undefined;
-  readonly bootstrap?: 'auto' | 'manual' | undefined;
-  /** See `HostOptions.autoRenew`. Default: true with the manual bootstrap. */
+  /** Whether `restoreIfEmpty` creates an empty cluster by itself if the archive has no backup. */
+  readonly isAutomatic: boolean;
+  /** See `HostOptions.autoRenew`. Default: true. */
   readonly autoRenew?: boolean | undefined;
   /** The groups to run. If the app places its groups: only the one that records their placement. */
   readonly groups: readonly string[];
@@ -61,7 +62,7 @@ export interface RunOptions {
   /** How this node calls the others. */
   readonly clients: ClientTransport;
   readonly credential?: string | undefined;
-  /** Creates the transport that listens while the node waits for a cluster. The manual bootstrap needs it. */
+  /** Creates the transport that listens while the node waits for a cluster. Without it, the node only polls. */
   readonly waitingTransport: (() => MaybePromise<Transport>) | undefined;
   /** The backup from which a new cluster begins. `open` returns undefined if the node does not use it. */
   readonly backup: RestoreFilesOptions & {
@@ -124,7 +125,7 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     if (storage.tornEnd !== undefined)
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
-    const label = { name: cluster.members.length > 0 ? cluster.name : undefined, app: options.appName };
+    const label = { name: cluster.name, app: options.appName };
     files = new RestoreFiles({ ...backup, label, archive: opened?.archive }, stored.store, log, signal);
     await files.clear();
     const check =
@@ -134,20 +135,21 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
         label,
         members: cluster.members,
         restoreIfEmpty: initializesItself(schedule, backup.file),
-        isAutomatic: options.bootstrap !== 'manual',
+        isAutomatic: options.isAutomatic,
         isDrill: options.isDrill === true,
         files,
         log,
         signal,
       });
     const spool = spoolOf(options, files, opened?.archive);
-    const { membership, restore, origin } = await findStart(options, stored, { files, spool, check, listener });
+    const start = await findStart(options, stored, { files, spool, check, listener });
+    const { membership, restore, origin } = start;
     const composition = await options.compose(membership, restore);
     const { app } = composition;
     const placed = app.placedGroup?.bind(app);
     const autoRenew = autoRenewOf(options, app);
     app.checkStored?.(stored);
-    const hasRandomId = isManual(options) && cluster.clusterId === undefined;
+    const hasRandomId = isRandomId(cluster, membership);
     const archive = options.isDrill === true ? undefined : opened?.archive;
     const archiver =
       archive && schedule && new Archiver({ archive, schedule, group, app, stored, label, hasRandomId, log });
@@ -162,19 +164,19 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       autoRenew,
       ...(placed === undefined
         ? { groups: Object.fromEntries(options.groups.map((each) => [each, { ...app.group(groupId(each)), restore }])) }
-        : { groups: {}, storedGroups: placed, ...(await placedRestore(options, placed, membership, stored, restore)) }),
+        : { groups: {}, storedGroups: placed, ...(await placedRestore(placed, start)) }),
       storage,
       ...(snapshots && { snapshots }),
       credential,
       problems: monitoring.notes,
       services: (starting) => {
         // A peer may be refused, or a group may stop, before the start resolves.
-        (placed ? logShardedHost : logHost)(starting, log);
-        logMissingLeader(starting, groupId(group), log);
+        logNode(starting, groupId(group), placed !== undefined, log);
         // The host reports only notes to `raftctl status` and to the other nodes.
         monitoring.notes.push(...(app.notes ?? []), ...(app.readiness ?? []));
         monitoring.readiness.push(...(app.readiness ?? []));
         return [
+          ...(cluster.name === undefined ? [] : [clusterNameService(cluster.name)]),
           ...(app.services?.(starting) ?? []),
           monitoring.countMetrics(starting, [...expiry.metrics, ...archiveMetrics, ...(app.metrics?.() ?? [])]),
           placed ? identityService(starting) : groupRecoveryService(starting),
@@ -209,8 +211,10 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
   }
 }
 
-function isManual({ bootstrap, archive, backup }: RunOptions): boolean {
-  return bootstrap === 'manual' || initializesItself(archive, backup.file);
+/** Whether `raftctl init` has drawn the id of the cluster, as far as the options show. */
+function isRandomId(rule: ClusterRule, { cluster }: Membership): boolean {
+  const isDrawn = 'id' in cluster && cluster.id !== derivedId(rule);
+  return isDrawn && rule.bootstrap === 'manual' && rule.clusterId === undefined;
 }
 
 /** Undefined if the node cannot receive a backup. */
@@ -223,9 +227,7 @@ function spoolOf(options: RunOptions, files: RestoreFiles, archive: Archive | un
   return { ...spool, renumber: (source) => renumber(source, archive, log, signal) };
 }
 
-interface Start {
-  readonly membership: Membership;
-  readonly restore: RestoreSource | undefined;
+interface Start extends FinalPlan {
   /** If this node has created the cluster from a backup, now or earlier. */
   readonly origin: Origin | undefined;
 }
@@ -247,39 +249,35 @@ async function findStart(
   const [group = DEFAULT_GROUP] = options.groups;
   if (options.archive?.restoreIfEmpty === true && backup.file !== undefined)
     log.warn({}, 'restoreIfEmpty has no effect while restore is set: remove restore, or a later loss repeats it');
-  const configured = await cluster.resolve(stored, signal);
   const given = await backup.open(stored, files.fetch.bind(files), files.searchArchives);
   files.pause();
   files.checkMigration(files.warn);
   const transport = options.waitingTransport;
-  const store = classifyStore(stored);
   const wait = { id, group, storage, clients, credential, restore: given, spool, signal, transport };
-  const plan = await followStartPlan(
+  const { type, membership, restore } = await followStartPlan(
     cluster,
-    { ...wait, store, configured, archive: check, keepListening: listener.keep },
+    { ...wait, stored, archive: check, keepListening: listener.keep },
     log,
   );
-  const { membership, restore } = plan;
-  const isEmpty = store.kind === 'empty';
   // A member that a bootstrap record names takes part in the restore, even if another member has written the record.
-  const joins = configured === undefined && !isBootstrapRecord(membership.members);
-  if (restore !== undefined && !store.hasGroups && joins)
+  const restores = type === 'restore' || (type === 'join' && isBootstrapRecord(membership.members));
+  if (restore !== undefined && type === 'join' && !restores)
     log.warn(
       {},
       `${backup.file} is not used: this node joins a cluster that exists, and gets its state from the leader`,
     );
-  let origin = restore !== undefined && isEmpty && !joins ? await files.origin() : undefined;
+  let origin = restore !== undefined && restores ? await files.origin() : undefined;
   if (backup.dataDirectory !== undefined) {
-    if (isEmpty) await writeOrigin(backup.dataDirectory, origin);
-    else origin = await readOrigin(backup.dataDirectory, log);
+    if (type === 'open') origin = await readOrigin(backup.dataDirectory, log);
+    else await writeOrigin(backup.dataDirectory, origin);
   }
-  return { membership, restore, origin };
+  return { type, membership, restore, origin };
 }
 
 /** With shards, the reconciler requests the renewals, so that a host does not fetch all its groups at once. */
 function autoRenewOf(options: RunOptions, app: AppParts): boolean | undefined {
   const { autoRenew } = options;
-  if (app.placedGroup === undefined) return autoRenew ?? (isManual(options) || undefined);
+  if (app.placedGroup === undefined) return autoRenew ?? true;
   if (autoRenew === false)
     throw new InvalidArgumentError('autoRenew does not apply to shards: "raftctl shards pause" stops their repair');
   return undefined;
@@ -290,20 +288,10 @@ function autoRenewOf(options: RunOptions, app: AppParts): boolean | undefined {
  * backup, so that members with different backups never form one cluster.
  */
 async function placedRestore(
-  { backup }: RunOptions,
   optionsOf: NonNullable<AppParts['placedGroup']>,
-  { cluster, initial, members }: Membership,
-  stored: StoredState,
-  restore: RestoreSource | undefined,
-): Promise<Partial<Pick<HostOptions, 'cluster' | 'groups'>>> {
-  if ('id' in cluster) return {};
-  const { identity, removed = [] } = stored;
-  if (identity !== undefined && classifyStore(stored).kind !== 'empty') {
-    // A restart does not read the backup, so it cannot derive the id. Only the log of the first group shows a restore.
-    const mayBeRestored = backup.file !== undefined || removed.includes(DEFAULT_GROUP);
-    return mayBeRestored ? { cluster: { id: identity.cluster, name: cluster.name } } : {};
-  }
-  if (restore === undefined || initial !== 'new') return {};
+  { type, membership: { cluster, members }, restore }: FinalPlan,
+): Promise<Partial<Pick<HostOptions, 'groups'>>> {
+  if ('id' in cluster || restore === undefined || type !== 'restore') return {};
   if (members.length > 1) return { groups: { [DEFAULT_GROUP]: { ...optionsOf(DEFAULT_GROUP), restore } } };
   // A sole member first listens for a service that exists. It reads the backup now, while its storage is not bound.
   for await (const _ of restore());

@@ -8,9 +8,8 @@ const TRUST = 'To mark a directory as trusted, run "raftctl trust DIRECTORY"';
 const RECOVER = 'To recover, run "raftctl recover"';
 const INIT = 'To initialize, run "raftctl init"';
 const RENEW =
-  'With the manual bootstrap or with shards, it is usually enough to start {node} with an empty directory. ' +
-  'If it is refused, run "raftctl renew {node}" (with --groups, for each --group), and start it again; with the ' +
-  'automatic bootstrap, pass --join and the address of another member (in an app, join: true)';
+  'It is usually enough to start {node} with an empty directory. If it is refused, run "raftctl renew {node}" ' +
+  '(with --groups, for each --group), and start it again';
 
 /** The commands and runbooks for what the core's messages say to do, as sentences. */
 const ADVICE: Readonly<Record<Reason, readonly string[]>> = {
@@ -22,7 +21,7 @@ const ADVICE: Readonly<Record<Reason, readonly string[]>> = {
   SECOND_CLUSTER: [READ, TRUST],
   CLUSTER_CONFLICT: [READ],
   LOST_ENTRIES: [READ, RECOVER],
-  OTHER_CLUSTER_ID: ['The flag for that is --cluster-id', 'After "raftctl init", keep the manual bootstrap'],
+  OTHER_CLUSTER_ID: ['The flag for that is --cluster-id'],
   NOT_INITIALIZED: [`If it has lost its data, read ${DAMAGED}`, 'Only for a new cluster, run "raftctl init"'],
   PEER_DENIES_READ: ['See docs/membership.md'],
   RESTORE_CONFLICT: [READ, INIT],

@@ -6,11 +6,9 @@ import type { NodeId, StoreId } from '../model/ids.js';
 import type { AppendRequest, ConsensusMessage, Heartbeat, NotUnderstood, SnapshotOffer } from '../model/messages.js';
 import {
   isListening,
-  isPending,
   isSecondCluster,
   onOlderCluster,
   onOtherCluster,
-  onSmallerCluster,
   watchForCluster,
 } from './identity/auto-bootstrap.js';
 import { advanceCommit } from './replication/commit.js';
@@ -382,9 +380,6 @@ export class Consensus {
       case 'otherCluster':
         onOtherCluster(s, input.peer);
         return;
-      case 'smallerCluster':
-        onSmallerCluster(s, input.peer);
-        return;
       case 'olderCluster':
         onOlderCluster(s, input.peer);
         return;
@@ -494,8 +489,7 @@ export class Consensus {
   #mayDifferInCluster(peer: NodeId, store: StoreId): boolean {
     const s = this.#s;
     if (s.seated) return isImpostor(s, peer, store);
-    const isAboutToBootstrap = isListening(s) || (isPending(s) && s.majoritySince !== Infinity);
-    return isAboutToBootstrap && isVoter(s.configuration, peer);
+    return isListening(s) && isVoter(s.configuration, peer);
   }
 
   /**

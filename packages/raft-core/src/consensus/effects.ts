@@ -98,8 +98,6 @@ export type Input =
   | { readonly type: 'listening'; readonly now: number; readonly until: number }
   /** A node of another cluster runs at the address of `peer`. */
   | { readonly type: 'otherCluster'; readonly now: number; readonly peer: NodeId }
-  /** The other cluster at the address of `peer` began with some of this node's initial members. */
-  | { readonly type: 'smallerCluster'; readonly now: number; readonly peer: NodeId }
   /** The host has learnt from `peer`, outside this group, that the group has been bootstrapped. */
   | { readonly type: 'olderCluster'; readonly now: number; readonly peer: NodeId }
   /** The host has learnt, outside this group, that it has bootstrapped a second cluster beside an older one. */

@@ -302,8 +302,6 @@ export class ConsensusState {
   outdated: ReadonlySet<StoreId> = NO_STORES;
   /** @internal No automatic bootstrap begins before this time, so that an older cluster can reach the node. */
   listenUntil = 0;
-  /** @internal Since when a majority has granted each pre-vote of an automatic bootstrap. */
-  majoritySince = Infinity;
   /** @internal Members at whose addresses an automatic bootstrap has found another cluster. */
   inOtherCluster = NO_NODES;
   /** The last reported build of each peer, including disconnected ones. */

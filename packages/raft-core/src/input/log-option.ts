@@ -1,6 +1,6 @@
 import { errorMessage } from '../internal/error-message.js';
 import { printableLog } from '../internal/printable.js';
-import { hasMethods, lenient, type Rule, rule } from './option-rules.js';
+import { hasMethods, isUnset, type Rule, rule } from './option-rules.js';
 
 /** A function that gets each line, or a logger such as `console` or one of pino. */
 export type LogOption = ((line: string) => void) | { warn(line: string): void; error?(line: string): void };
@@ -17,9 +17,10 @@ export const aLog: Rule<LogOption> = rule(
 /**
  * Reads the option `log`. The result escapes control characters, and never throws: a log must not end a node.
  * @param fallback Gets the lines if there is no such option, and those for which it fails.
+ * @throws {InvalidArgumentError}
  */
 export function readLog(option: unknown, fallback: (line: string) => void): LineLog {
-  const log = lenient(aLog)(option ?? fallback, 'log', fallback) ?? fallback;
+  const log = isUnset(option) ? fallback : aLog(option, 'log', fallback);
   const write = (line: string, level: 'warn' | 'error'): unknown =>
     typeof log === 'function' ? log(line) : log[hasMethods(log, level) ? level : 'warn']?.(line);
   return (text, level = 'warn') => {

@@ -22,6 +22,8 @@ interface ReadSettings {
   readonly warn: Warn;
   /** See `checkOptionNames`. */
   readonly only?: boolean;
+  /** Whether `null` and `false` are checked as values, because a user may mean "none" by them, and not the default. */
+  readonly exact?: boolean;
   /** Precedes the names of nested options in messages, such as `backup.`. */
   readonly prefix?: string;
 }
@@ -35,7 +37,7 @@ export function readOptions<Input, Checked>(
   what: string,
   options: unknown,
   rules: OptionRules<Input, Checked>,
-  { warn, only = false, prefix = '' }: ReadSettings,
+  { warn, only = false, exact = false, prefix = '' }: ReadSettings,
 ): Checked {
   const input = anObject(options ?? {}, prefix === '' ? `the options of ${what}` : what, warn);
   const entries = Object.entries<Rule<unknown> | { readonly required: Rule<unknown> }>(rules);
@@ -43,11 +45,16 @@ export function readOptions<Input, Checked>(
   checkOptionNames<object>(what, input, names, { only });
   const checked: Record<string, unknown> = {};
   for (const [name, each] of entries) {
-    if (input[name] === undefined) continue;
+    if (input[name] === undefined || (!exact && !('required' in each) && isUnset(input[name], each))) continue;
     const value = ('required' in each ? each.required : each)(input[name], prefix + name, warn);
     if (value !== undefined) checked[name] = value;
   }
   return checked as Checked;
+}
+
+/** `null` and `false` mean "not set", as in `isEnabled && value`, unless false is a value of the option. */
+export function isUnset(value: unknown, rule?: Rule<unknown>): boolean {
+  return value === undefined || value === null || (value === false && rule !== aBoolean);
 }
 
 /** A rule that returns the value as it is. @param expected continues "NAME must be". */
@@ -57,32 +64,6 @@ export function rule<T>(expected: string, accepts: (value: unknown) => boolean):
     throw new InvalidArgumentError(`${name} must be ${expected}${butNot(value)}`);
   };
 }
-
-/**
- * Turns the error of a rule into a warning, for the wrong values with which a released version runs.
- * @param replace Returns what such a value counts as. By default the option counts as not set.
- */
-export function lenient<T>(
-  strict: Rule<T>,
-  isTolerated: (value: unknown) => boolean = () => true,
-  replace: (value: unknown) => NoInfer<T> | undefined = () => undefined,
-): Rule<T | undefined> {
-  return (value, name, warn) => {
-    try {
-      return strict(value, name, warn);
-    } catch (error) {
-      if (!(error instanceof InvalidArgumentError) || !isTolerated(value)) throw error;
-      const replaced = replace(value);
-      if (replaced === value) warn(error.message);
-      else warn(`${error.message}. It ${replaced === undefined ? 'is ignored' : `counts as ${String(replaced)}`}`);
-      return replaced;
-    }
-  };
-}
-
-export const isNull = (value: unknown): boolean => value === null;
-/** Such as the result of `isEnabled && value`. */
-export const isFalsy = (value: unknown): boolean => [null, false, 0, ''].includes(value as null);
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Promise);
@@ -102,13 +83,6 @@ export const aDuration: Rule<number> = (value, name, warn) =>
     "a number of milliseconds above 0, or a time such as '30s'",
     (milliseconds) => Number.isFinite(milliseconds) && Number(milliseconds) > 0,
   )(toMilliseconds(value, name), name, warn);
-
-/** `'true'` counts as true. Any other wrong value stays, so that it has the effect that it has in released versions. */
-export const lenientBoolean: Rule<boolean | undefined> = lenient(
-  aBoolean,
-  undefined,
-  (value) => value === 'true' || (value as boolean),
-);
 
 export function oneOf<const T extends string>(...choices: readonly T[]): Rule<T> {
   return (value, name) => {

@@ -45,8 +45,6 @@ export interface HostEvents {
   renewal: { readonly group: GroupId; readonly leader: NodeId; readonly refusal: string | undefined };
   /** The group does not bootstrap without `peer`, at whose address another cluster runs. */
   bootstrapBlocked: { readonly group: GroupId; readonly peer: NodeId };
-  /** @internal A node of `cluster` has responded at the address of `peer`. Emitted at each dial. */
-  otherCluster: { readonly peer: NodeId; readonly cluster: string };
   /** A peer broke the protocol; its message was ignored. */
   peerFault: { readonly group: GroupId; readonly peer: NodeId; readonly why: string };
   /** One write took this many milliseconds, more than half of electionTimeoutMin. */

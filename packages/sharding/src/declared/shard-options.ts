@@ -1,12 +1,4 @@
-import {
-  anObject,
-  lenient,
-  type OptionRules,
-  readOptions,
-  rule,
-  toMilliseconds,
-  type Warn,
-} from '@lolraft/raft-core/internal';
+import { anObject, type OptionRules, readOptions, rule, toMilliseconds, type Warn } from '@lolraft/raft-core/internal';
 import { MAX_BOUNDARY, MAX_GROUPS, MAX_ZONE } from '../directory/limits.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 
@@ -39,7 +31,7 @@ const RULES: OptionRules<ShardOptions> = {
       keys.every((key, i) => isText(key, MAX_BOUNDARY) && key > String(keys[i - 1] ?? '')),
   ),
   policy(value, name, warn) {
-    const policy = { ...lenient(anObject, (each) => typeof each !== 'string')(value, name, warn) };
+    const policy = { ...anObject(value, name, warn) };
     for (const key of Object.keys(policy))
       if (key.endsWith('After')) policy[key] = toMilliseconds(policy[key], `${name}.${key}`);
     checkPolicy(policy);

@@ -105,9 +105,7 @@ function linesOf({ cluster, formerCluster, node, groups, missing, problems }: Re
     ]),
     ...problems.map((problem) => `damaged: ${problem}`),
     ...missing.map(({ group, from, to, why }) => `MISSING: entries ${from} to ${to} of group ${group} (${why})`),
-    'Start it on that directory with the cluster id above, and its new members likewise: ' +
-      '--cluster-id for kvs and lock,',
-    `the option clusterId for start(), or cluster: { id } with initial 'existing' for a RaftNode.`,
-    'With the manual bootstrap, the nodes need no cluster id.',
+    'Start it on that directory, and its new members on empty ones. Only a RaftNode or RaftHost needs the cluster id',
+    `above, as cluster: { id } with initial 'existing'.`,
   ];
 }

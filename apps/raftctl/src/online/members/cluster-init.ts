@@ -11,7 +11,13 @@ import {
   RESTORE_GAP,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { describeWaitingNode, requestInit, restoreConflict, type WaitingNode } from '@lolraft/raft-core/internal';
+import {
+  describeWaitingNode,
+  type InitRequest,
+  requestInit,
+  restoreConflict,
+  type WaitingNode,
+} from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { isGroupElsewhere } from '../find-groups.js';
 import { locateGroup } from '../shards/group-hosts.js';
@@ -35,7 +41,7 @@ export interface InitResult {
 }
 
 /** A request that creates the cluster. */
-interface InitRequest {
+interface CreateRequest {
   send(address: string, node: WaitingNode, connection: ClientConnection, options: CallOptions): Promise<void>;
   canRetry(): boolean;
 }
@@ -71,9 +77,9 @@ export class ClusterInit {
   }
 
   /** @throws {RaftError} with the outcome `unknown` if the cluster may have been created, else `not_applied`. */
-  async run(): Promise<InitResult> {
+  async run(allowed: InitRequest): Promise<InitResult> {
     let problemSince: number | undefined;
-    const request = { send: this.#request.bind(this), canRetry: () => true };
+    const request = { send: this.#request.bind(this, allowed), canRetry: () => true };
     const isServing = (): boolean => this.#result?.leader !== undefined && !this.#isMigrating;
     await this.#until(async () => {
       // A last search follows the timeout, because a request may have been under way.
@@ -89,7 +95,7 @@ export class ClusterInit {
   }
 
   /** Resolves once a member has accepted the request, or a cluster is found. */
-  createWith(request: InitRequest): Promise<void> {
+  createWith(request: CreateRequest): Promise<void> {
     return this.#until(async () => {
       await this.#findCluster();
       if (this.#exists || (await this.#send(request))) return true;
@@ -202,7 +208,7 @@ export class ClusterInit {
   }
 
   /** Tries the endpoints in turn. @returns whether one has accepted. @throws {RaftError} if a retry cannot help. */
-  async #send(request: InitRequest): Promise<boolean> {
+  async #send(request: CreateRequest): Promise<boolean> {
     let first: RaftError | undefined;
     for (const address of this.#call.endpoints) {
       try {
@@ -217,8 +223,8 @@ export class ClusterInit {
         if (error instanceof MethodNotFoundError) {
           first = new UnavailableError(
             `${address} does not wait for this command: it has a cluster id already, but no leader or no part in ` +
-              'that cluster. For a new cluster, start every member with an empty directory and the manual bootstrap. ' +
-              'If directories were lost, read docs/runbooks/damaged-directory.md',
+              'that cluster. On loopback, a new cluster begins by itself once all its members run. Elsewhere, start ' +
+              'every member with an empty directory. If directories were lost, read docs/runbooks/damaged-directory.md',
             'not_applied',
           );
           break;
@@ -234,13 +240,14 @@ export class ClusterInit {
   }
 
   async #request(
+    allowed: InitRequest,
     address: string,
     node: WaitingNode,
     connection: ClientConnection,
     options: CallOptions,
   ): Promise<void> {
     try {
-      const clusterId = await requestInit(connection, options);
+      const clusterId = await requestInit(connection, options, allowed);
       const restored = node.restored !== '';
       this.#found({ clusterId, created: true, restored, leader: undefined, members: node.members }, node.id);
     } catch (error) {

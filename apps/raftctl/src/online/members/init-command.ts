@@ -15,8 +15,9 @@ import { withPointOptions } from '../../point-options.js';
 const BLOCKED_TIMEOUT = 600_000;
 
 const HELP = `
-Start every initial member with an empty data directory, the same members, and the manual bootstrap (--bootstrap manual,
-or the option bootstrap of an app). Then send this command to one of them. It waits for members that are still starting.
+Start every initial member with an empty data directory and the same members. Then send this command to one of them.
+It waits for members that are still starting, and for an archive that they cannot read. Nodes on loopback need no such
+command, and wait for it only with --bootstrap manual, or the option bootstrap of an app.
 If the cluster exists already, it changes nothing. For this command, --timeout is 30 seconds by default.
 
 A new cluster gets the highest cluster version that all its members support, so older builds cannot join it. To keep
@@ -61,6 +62,7 @@ interface Flags extends TargetFlags {
   readonly from?: string;
   readonly tasksFrom?: string;
   readonly clusterVersion?: string;
+  readonly skipUnreadableArchive?: boolean;
 }
 
 function versionLimitOf({ clusterVersion }: Flags): number {
@@ -92,8 +94,9 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
   if (from === undefined && call.options.tasksFrom !== undefined)
     throw new InvalidArgumentError('--tasks-from needs --from, which names the plain SQLite database');
   const limit = versionLimitOf(call.options);
+  const request = { skipsUnreadableArchive: call.options.skipUnreadableArchive };
   const deadline = performance.now() + (call.namedTimeout ?? Infinity);
-  const result = await (from === undefined ? new ClusterInit(call).run() : restore(call, from));
+  const result = await (from === undefined ? new ClusterInit(call).run(request) : restore(call, from));
   if (result.created && result.leader !== undefined) await awaitStartingMembers(call, deadline);
   const { clusterVersion, lines } = await settleVersion(call, result, limit, deadline);
   call.show(
@@ -112,6 +115,12 @@ export function initCommand(calls: Calls): Command {
       new Option(
         '--cluster-version <version>',
         'raise a new cluster no further (default: the highest version that every member supports)',
+      ).conflicts('from'),
+    )
+    .addOption(
+      new Option(
+        '--skip-unreadable-archive',
+        'create an empty cluster even if the archive cannot be read, and so may have a backup',
       ).conflicts('from'),
     )
     .option(

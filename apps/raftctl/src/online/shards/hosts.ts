@@ -18,7 +18,7 @@ import { applyPlans, confirmPlan, timeoutOf } from './shard-plans.js';
 /** Milliseconds for which a command waits for a new host, unless `--timeout` is given. */
 const NEW_HOST_TIMEOUT = 60_000;
 const INTERVAL = 250;
-const START = 'start it with shards, and with --join unless it has the manual bootstrap';
+const START = 'start it with shards, and with some of the hosts in its members or in --join';
 
 /** A change of all replicas of a host. */
 export type HostChange =

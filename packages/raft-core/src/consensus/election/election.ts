@@ -1,3 +1,4 @@
+import type { Configuration } from '../../model/configuration.js';
 import { invariant } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
 import type { Seat } from '../../model/seat.js';
@@ -9,14 +10,7 @@ import type {
   VoteReply,
   VoteRequest,
 } from '../../model/messages.js';
-import {
-  areBothEmpty,
-  isListening,
-  extendListening,
-  type Proposed,
-  proposeWithAll,
-  proposeWithMajority,
-} from '../identity/auto-bootstrap.js';
+import { areBothEmpty, isListening, extendListening, proposeRecord } from '../identity/auto-bootstrap.js';
 import { hasRecord, mayVoteFor } from '../identity/bootstrap.js';
 import { becomeLeader, countOwnLeadership, leaveLeadership } from '../leadership.js';
 import { countLeaderContact, countLeadership, countRest } from '../log/log-time.js';
@@ -124,9 +118,7 @@ export function onElectionTimeout(s: ConsensusState): void {
     return;
   }
   if (s.role === 'candidate' && !isSplit(s)) s.silentCandidacies++;
-  const proposed = proposeWithMajority(s);
-  if (proposed === undefined) startPreVote(s);
-  else campaign(s, false, proposed);
+  startPreVote(s);
 }
 
 /** Postpones the first election until after `listenUntil`. The voters keep their order. */
@@ -175,18 +167,18 @@ export function requestPreVote(s: ConsensusState, to: NodeId): void {
 
 /** The pre-vote is won. A candidate needs a bootstrap record (rule 21). */
 function campaignIfAllowed(s: ConsensusState): boolean {
-  const proposed = proposeWithAll(s);
+  const proposed = proposeRecord(s);
   if (proposed === undefined && !hasRecord(s)) return false;
   campaign(s, false, proposed);
   return true;
 }
 
 /** Raft §5.2. The self-vote counts, and the requests are sent, only once that vote is durable. */
-function campaign(s: ConsensusState, transfer: boolean, proposed?: Proposed): void {
+function campaign(s: ConsensusState, transfer: boolean, proposed?: Configuration): void {
   s.role = 'candidate';
   s.votes = VOTES.empty;
-  s.proposedRecord = proposed?.record;
-  s.ownVoteAfter = s.adoptTerm(proposed?.term ?? s.term + 1, s.identity.node);
+  s.proposedRecord = proposed;
+  s.ownVoteAfter = s.adoptTerm(s.term + 1, s.identity.node);
   s.emitState();
   armRetry(s);
   for (const { id } of s.others()) {

@@ -1,35 +1,14 @@
-import {
-  bindStore,
-  type Configuration,
-  findMember,
-  isJoint,
-  MAX_REMOVED,
-  memberIn,
-  membersOf,
-} from '../../model/configuration.js';
-import { IdentityMismatchError } from '../../model/errors.js';
+import { bindStore, type Configuration, findMember, MAX_REMOVED, membersOf } from '../../model/configuration.js';
 import type { NodeId } from '../../model/ids.js';
 import type { SeatInfo, ConsensusMessage } from '../../model/messages.js';
-import { errorWithReason } from '../../model/reason.js';
 import { hasEntries, hasRecord } from './bootstrap.js';
-import { tally } from '../quorum.js';
 import type { ConsensusState } from '../state.js';
 
 /**
  * The automatic source of a bootstrap record, for a group that was started with members and no stores. A pre-vote
- * between two such nodes asks "are you empty too?". The record binds the stores that said yes. It is proposed in an
- * ordinary election, so that only one record wins.
+ * between two such nodes asks "are you empty too?". The record needs a yes from every member, because a silent member
+ * may have the data. It binds their stores, and is proposed in an ordinary election, so that only one record wins.
  */
-
-/** Election timeouts for which a majority waits for the other members. */
-const WAIT_TIMEOUTS = 10;
-const RANDOM_TERMS = 65_536;
-
-/** The record that a node campaigns with, and the term of that campaign. */
-export interface Proposed {
-  readonly record: Configuration;
-  readonly term: number;
-}
 
 /** Whether this node may still bootstrap the group. */
 export function isPending(s: Readonly<ConsensusState>): boolean {
@@ -54,63 +33,26 @@ export function areBothEmpty(s: ConsensusState, { standing = 'none' }: SeatInfo)
 }
 
 /** The record, as soon as every member has granted the pre-vote. A node with entries needs only a majority. */
-export function proposeWithAll(s: ConsensusState): Proposed | undefined {
+export function proposeRecord(s: ConsensusState): Configuration | undefined {
   if (hasRecord(s)) return undefined;
   const areAllEmpty = membersOf(s.configuration).every(({ id }) => s.votes.get(id) === true);
   // A renewed node may replay an older build's log up to a point at which its lost store was the only voter.
   const mayPropose = s.late ? hasEntries(s) && !s.isAlone : hasEntries(s) || areAllEmpty;
-  return mayPropose ? propose(s, s.term + 1) : undefined;
-}
-
-/**
- * The record, at the end of a round of pre-votes, if a majority has waited long enough for the rest. A member that
- * refuses, or that runs in another cluster, is never left out.
- */
-export function proposeWithMajority(s: ConsensusState): Proposed | undefined {
-  if (!isPending(s) || s.role !== 'preCandidate') return undefined;
-  const isRefused = [...s.votes.values()].includes(false) || s.inOtherCluster.some((id) => !s.votes.has(id));
-  const hasMajority = !isRefused && tally(s.configuration, s.votes) === 'won';
-  s.majoritySince = hasMajority ? Math.min(s.majoritySince, s.now) : Infinity;
-  if (s.now - s.majoritySince < WAIT_TIMEOUTS * s.options.electionTimeoutMin) return undefined;
-  // The absent members may have the log of an earlier bootstrap. Entries of the two must differ in their terms.
-  return propose(s, s.term + 1 + Math.floor(s.random.between(0, RANDOM_TERMS)));
-}
-
-function propose(s: ConsensusState, term: number): Proposed | undefined {
+  if (!mayPropose) return undefined;
   let record = s.configuration;
   for (const [id, isGranted] of s.votes) {
     const store = id === s.identity.node ? s.identity.store : s.peerStores.get(id);
     if (store === undefined) return undefined;
     if (isGranted) record = bindStore(record, id, store);
   }
-  return { record, term };
+  return record;
 }
 
-/** A node of another cluster runs at the address of `peer`. It may have the data: `members` may have been edited. */
+/** Reports once that a node of another cluster runs at the address of `peer`, which thus never says that it is empty. */
 export function onOtherCluster(s: ConsensusState, peer: NodeId): void {
   if (!isPending(s) || s.inOtherCluster.includes(peer) || findMember(s.configuration, peer) === undefined) return;
   s.inOtherCluster = [...s.inOtherCluster, peer];
   s.emit({ type: 'bootstrapBlocked', peer });
-}
-
-/**
- * The cluster at the address of `peer` began with some of the same members. If this group was bootstrapped without
- * `peer`, it is probably the second cluster, and stops. The stop is not permanent, because `peer` may just have been
- * started incorrectly.
- */
-export function onSmallerCluster(s: ConsensusState, peer: NodeId): void {
-  // A member that is being renewed is unbound too, but it is no voter then.
-  const voter = memberIn(s.configuration.voters, peer);
-  const isLeftOut = voter !== undefined && voter.store === undefined && !isJoint(s.configuration);
-  if (!hasRecord(s) || !isLeftOut || s.identity.initialMembers?.includes(peer) !== true) return;
-  const error = errorWithReason(
-    IdentityMismatchError,
-    `this cluster was bootstrapped without ${peer}, which runs a cluster of its own with fewer members. ` +
-      `If the members were edited, ${peer} has the older data and this is a second cluster: ` +
-      `remove no directory. If ${peer} was started wrongly: stop it, and start this node again`,
-    'CLUSTER_CONFLICT',
-  );
-  s.stop(error, s.appliedIndex);
 }
 
 /** Whether only a member of a bootstrapped cluster could have sent the message. */

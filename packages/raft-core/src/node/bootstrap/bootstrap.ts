@@ -53,7 +53,7 @@ const MAX_SUBSET_MEMBERS = 12;
  * The members with which the cluster `id` began, if they are some but not all of `members`: the list has been edited.
  * @param idOf The id of a cluster that begins with the given members.
  */
-export function initialMembersOf(
+function initialMembersOf(
   id: string,
   members: readonly MemberOption[],
   idOf: (initial: readonly MemberOption[]) => string,
@@ -64,14 +64,6 @@ export function initialMembersOf(
     if (idOf(subset) === id) return subset;
   }
   return undefined;
-}
-
-/** Whether the cluster `id` has the name and token of these options, and began with some of their members. */
-export function beganWithFewer(
-  id: string,
-  { cluster, members }: Pick<IdentityOptions, 'cluster' | 'members'>,
-): boolean {
-  return !('id' in cluster) && initialMembersOf(id, members, (subset) => clusterIdOf(cluster, subset)) !== undefined;
 }
 
 /** The configuration of a new group, in which every initial member is a voter. @throws {InvalidArgumentError} */
@@ -155,7 +147,7 @@ export async function establishIdentity(
   if (identity !== undefined && identity.cluster !== cluster) {
     // The id of a restored cluster depends on its backup, which need not be given again.
     if (!('id' in named) && wasRestored(stored)) return identity.cluster;
-    // An initial member runs on, so that the members which were added to the list find it, and bootstrap nothing.
+    // Names that were added to the list change no membership, so an initial member keeps its cluster.
     const initialMembers = initialMembersOf(identity.cluster, options.members, idOf);
     if (initialMembers?.some(({ id }) => id === options.id) === true) return identity.cluster;
     throw errorWithReason(

@@ -1,3 +1,5 @@
+import type { InitRequest } from './init-service.js';
+
 /** The requests that create a cluster, for the process of the waiting node itself. Each throws a `RaftError`. */
 export interface WaitingControl {
   /** Fires when the wait ends. */
@@ -11,8 +13,8 @@ export interface WaitingControl {
 
 /** Lets a node with an archive take part in its own bootstrap. */
 export interface InitHooks {
-  /** Called before a cluster without a backup is created. @throws {RaftError} to refuse that. */
-  checkEmpty(): Promise<void>;
+  /** Called on each member before a cluster without a backup is created. @throws {RaftError} to refuse that. */
+  checkEmpty(request: InitRequest): Promise<void>;
   onListening(node: WaitingControl): void;
   /** Called if a member runs a cluster, as its dial shows, but does not let this node read which. */
   onUnreadableMember?(): void;

@@ -27,6 +27,8 @@ export interface WaitingNode {
   readonly acceptsBackup?: boolean | undefined;
   /** Whether options for the restore may come before that backup. */
   readonly acceptsRequest?: boolean | undefined;
+  /** Whether it has an archive, which `CheckArchive` reads. */
+  readonly hasArchive?: boolean | undefined;
   /** The method that it is running: `Init` or `Restore`. */
   readonly running?: string | undefined;
   /** The cluster to which an interrupted bootstrap has bound its storage. */
@@ -56,6 +58,7 @@ function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
         ...(isText(callerAddress) && { callerAddress }),
         ...(fields['acceptsBackup'] === true && { acceptsBackup: true }),
         ...(fields['acceptsRequest'] === true && { acceptsRequest: true }),
+        ...(fields['hasArchive'] === true && { hasArchive: true }),
         ...(isText(running) && { running }),
         ...(isText(boundTo) && { boundTo }),
       };
@@ -91,13 +94,45 @@ export async function describeWaitingNode(
   return decodeWaitingNode(await invoke(connection, 'Describe', options, space > 0 ? `${caller} ${space}` : caller));
 }
 
+/** What the operator allows a request that creates an empty cluster. */
+export interface InitRequest {
+  /** Whether a member whose archive cannot be read counts as one whose archive has no backup. */
+  readonly skipsUnreadableArchive?: boolean | undefined;
+}
+
+const SKIP_UNREADABLE_ARCHIVE = 'skip-unreadable-archive';
+
+function encodeInitRequest({ skipsUnreadableArchive }: InitRequest): string {
+  return skipsUnreadableArchive === true ? SKIP_UNREADABLE_ARCHIVE : '';
+}
+
+export function decodeInitRequest(bytes: Uint8Array): InitRequest {
+  return { skipsUnreadableArchive: new TextDecoder().decode(bytes) === SKIP_UNREADABLE_ARCHIVE };
+}
+
+/**
+ * Resolves if the archive of a waiting node allows an empty cluster. Only for a node with `hasArchive`.
+ * @throws {RaftError} that says what the archive has, or why it cannot be read.
+ */
+export async function requestArchiveCheck(
+  connection: ClientConnection,
+  options: CallOptions,
+  request: InitRequest,
+): Promise<void> {
+  await invoke(connection, 'CheckArchive', options, encodeInitRequest(request));
+}
+
 /**
  * Makes a waiting node write the bootstrap record, and returns the id of the new cluster.
  * @throws {MethodNotFoundError} if the node does not wait for its bootstrap.
  * @throws {RaftError} that names the member that is not ready. Nothing was done then.
  */
-export async function requestInit(connection: ClientConnection, options: CallOptions): Promise<string> {
-  return new TextDecoder().decode(await invoke(connection, 'Init', options));
+export async function requestInit(
+  connection: ClientConnection,
+  options: CallOptions,
+  request: InitRequest = {},
+): Promise<string> {
+  return new TextDecoder().decode(await invoke(connection, 'Init', options, encodeInitRequest(request)));
 }
 
 /** The last response to `Restore`. On the wire it is a line for each field and warning, in UTF-8. */

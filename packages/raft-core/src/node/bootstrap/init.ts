@@ -28,11 +28,14 @@ import { bootstrapConfiguration, type MemberOption } from './bootstrap.js';
 import { checkAddresses } from './group-bootstrap.js';
 import {
   describeWaitingNode,
+  decodeInitRequest,
   decodeRestoreResult,
   encodeRestoreResult,
   encodeWaitingNode,
   INIT_SERVICE,
+  type InitRequest,
   NO_CLUSTER,
+  requestArchiveCheck,
   type WaitingNode,
 } from './init-service.js';
 import { Mounts } from '../calls/mounts.js';
@@ -51,6 +54,8 @@ const SEARCH_INTERVAL = 250;
 /** How many milliseconds a dial from a node of another cluster is remembered, and for how many such nodes. */
 const CALLER_TTL = 5_000;
 const MAX_CALLERS = 16;
+/** Milliseconds in which a member must have read its archive, or have given up on it. */
+const ARCHIVE_CHECK_TIMEOUT = 20_000;
 
 export interface InitOptions {
   readonly id: string;
@@ -136,8 +141,8 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   bootstrapConfiguration(members);
   const stored = await options.storage.load();
   const { store, identity } = stored;
-  const facts = { id, members, clusterId: options.clusterId, hasBackup: restore !== undefined };
-  const plan = planStart({ ...facts, store: classifyStore(stored) });
+  const rule = { id, members, clusterId: options.clusterId, bootstrap: 'manual' } as const;
+  const plan = planStart({ rule, store: classifyStore(stored), hasBackup: restore !== undefined });
   if (plan.type === 'refuse') throw plan.error;
   if (plan.type === 'open' && 'id' in plan.membership.cluster)
     return { ...plan.membership, cluster: plan.membership.cluster };
@@ -146,7 +151,8 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
   const ids = { clusterId: options.clusterId, boundTo: identity?.cluster };
   const accepts = { acceptsBackup: options.spool !== undefined, acceptsRequest: true };
-  return await new InitWaiter(options, clock, { ...own, ...ids, ...accepts }).run(store);
+  const hasArchive = options.hooks !== undefined;
+  return await new InitWaiter(options, clock, { ...own, ...ids, ...accepts, hasArchive }).run(store);
 }
 
 /** A node without a cluster. It ends with the first of: a bootstrap record, a cluster that exists, the signal. */
@@ -312,17 +318,36 @@ class InitWaiter {
     return message === undefined ? undefined : { message };
   }
 
-  async #init(): Promise<Uint8Array> {
+  async #init(request: InitRequest): Promise<Uint8Array> {
     await this.#beginRequest('Init');
     const create = async (): Promise<Initialized> => {
-      const { hooks } = this.#options;
+      const nodes = await this.#collect();
+      if (!nodes.some(({ hasArchive }) => hasArchive)) return this.#finish(this.#record(nodes));
+      await this.#checkArchives(nodes, request);
       // The check may take long, so the members are collected again after it.
-      if (hooks !== undefined) await this.#collect().then(() => hooks.checkEmpty());
       return this.#finish(this.#record(await this.#collect()));
     };
     const { cluster, initial } = await this.#findOr(create).finally(() => this.#endRequest());
     if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
     return new TextEncoder().encode(cluster.id);
+  }
+
+  /** Each member reads its own archive, because an archive may be a folder of one machine. */
+  async #checkArchives(nodes: readonly WaitingNode[], request: InitRequest): Promise<void> {
+    await this.#options.hooks?.checkEmpty(request);
+    const check = (connection: ClientConnection, options: CallOptions): Promise<void> =>
+      requestArchiveCheck(connection, options, request);
+    const peers = this.#peers.filter(({ id }) => nodes.some((node) => node.id === id && node.hasArchive === true));
+    await Promise.all(
+      peers.map((peer) =>
+        this.#call(peer, check, ARCHIVE_CHECK_TIMEOUT).catch((error: unknown) => {
+          if (!(error instanceof RaftError)) throw error;
+          const text = `at ${peer.id}, ${error instanceof AbortedError ? 'the archive was not read in time' : error.message}`;
+          if (error instanceof IdentityMismatchError) throw new IdentityMismatchError(text);
+          throw new UnavailableError(text, 'not_applied', error);
+        }),
+      ),
+    );
   }
 
   #control(): WaitingControl {
@@ -333,7 +358,7 @@ class InitWaiter {
         if (!this.#end.signal.aborted) await this.#findOr(() => this.#collect());
         if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
       },
-      init: () => this.#init(),
+      init: () => this.#init({}),
       restore: async (backup) => {
         const warnings: string[] = [];
         for await (const response of this.#restore(this.#options.spool as BackupSpool, backup, signal))
@@ -344,7 +369,7 @@ class InitWaiter {
   }
 
   #service(): MountedService {
-    const { spool } = this.#options;
+    const { spool, hooks } = this.#options;
     return {
       name: INIT_SERVICE,
       methods: {
@@ -353,7 +378,15 @@ class InitWaiter {
           role: 'read',
           handle: (request) => this.#describeOwn(new TextDecoder().decode(request)),
         },
-        Init: { kind: 'unary', role: 'admin', handle: () => this.#init() },
+        CheckArchive: {
+          kind: 'unary',
+          role: 'read',
+          async handle(request) {
+            await hooks?.checkEmpty(decodeInitRequest(request));
+            return new Uint8Array();
+          },
+        },
+        Init: { kind: 'unary', role: 'admin', handle: (request) => this.#init(decodeInitRequest(request)) },
       },
       ...(spool && {
         duplex: { Restore: { role: 'admin', handle: (bytes, { signal }) => this.#restore(spool, bytes, signal) } },
@@ -559,7 +592,7 @@ class InitWaiter {
       if (error instanceof MethodNotFoundError)
         throw new IdentityMismatchError(
           `${peer.id} belongs to a cluster already, or bootstraps automatically. For a new cluster, start every ` +
-            'member with an empty directory and the manual bootstrap',
+            'member with an empty directory and the same settings',
         );
       if (!(error instanceof RaftError) || error instanceof StorageFullError) throw error;
       if (error.code === 'UNAUTHENTICATED' || error.code === 'PERMISSION_DENIED')
@@ -602,6 +635,7 @@ class InitWaiter {
   async #call<T>(
     { address }: MemberOption,
     call: (connection: ClientConnection, options: CallOptions) => Promise<T>,
+    timeout = SURVEY_TIMEOUT_MS,
   ): Promise<T> {
     const { clients, credential } = this.#options;
     const controller = new AbortController();
@@ -613,7 +647,7 @@ class InitWaiter {
       connection = await clients.connect(address, { signal: controller.signal });
       // The member is alive. On a long link, the dial alone takes most of the timeout.
       timer.cancel();
-      timer = this.#clock.setTimer(SURVEY_TIMEOUT_MS, abort);
+      timer = this.#clock.setTimer(timeout, abort);
       return await call(connection, { signal: controller.signal, ...(credential !== undefined && { credential }) });
     } finally {
       timer.cancel();

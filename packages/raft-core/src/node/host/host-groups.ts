@@ -217,11 +217,6 @@ export class HostGroups {
       if (isPending(driver.consensus.state)) driver.step({ type: 'otherCluster', now, peer });
   }
 
-  smallerCluster(peer: NodeId): void {
-    const now = this.#deps.services.now();
-    for (const driver of this.drivers.values()) driver.step({ type: 'smallerCluster', now, peer });
-  }
-
   /** The time until which a group listens before it elects this node as its only voter; 0 if none does. */
   get soleVoterListensUntil(): number {
     const states = [...this.drivers.values()].map(({ consensus }) => consensus.state);

@@ -6,11 +6,7 @@ import {
   aDuration,
   anObject,
   hasMethods,
-  isFalsy,
-  isNull,
   isObject,
-  lenient,
-  lenientBoolean,
   oneOf,
   type OptionRules,
   readOptions,
@@ -38,7 +34,7 @@ type Settings = Pick<HostOptions, 'consensus' | 'compaction' | 'limits' | 'setti
 
 function settingsRule<T extends object>(definitions: SettingDefinitions<T>): Rule<Partial<T> | undefined> {
   return (value, name, warn) => {
-    const settings = withDefaults<Record<string, unknown>>({}, lenient(anObject)(value, name, warn));
+    const settings = withDefaults<Record<string, unknown>>({}, anObject(value, name, warn));
     for (const [key, definition] of Object.entries<SettingDefinition>(definitions)) {
       if (!(key in settings)) continue;
       if (definition.kind === 'number' && definition.unit === 'ms')
@@ -71,18 +67,18 @@ function listOf<T>(
   return rule(expected, (value) => Array.isArray(value) && value.every((item) => isObject(item) && accepts(item)));
 }
 
-const serviceList = lenient(
-  listOf<MountedService>(
-    'a list of objects with a name and methods, or a function that returns one',
-    ({ name, methods }) => typeof name === 'string' && isObject(methods),
-  ),
-  isFalsy,
+const serviceList = listOf<MountedService>(
+  'a list of objects with a name and methods, or a function that returns one',
+  ({ name, methods }) => typeof name === 'string' && isObject(methods),
 );
 
 export const servicesRule: Rule<Mounting<unknown>> = (value, name, warn) => {
   if (typeof value === 'function')
-    return (owner) => serviceList((value as (owner: unknown) => unknown)(owner), name, warn) ?? [];
-  const services = serviceList(value, name, warn) ?? [];
+    return (owner) => {
+      const result = (value as (owner: unknown) => unknown)(owner);
+      return result === null || result === false ? [] : serviceList(result, name, warn);
+    };
+  const services = serviceList(value, name, warn);
   checkServices(services);
   return services;
 };
@@ -103,9 +99,9 @@ const clusterRule: Rule<ClusterOption> = (value) => {
 
 const FORWARD_RULES: OptionRules<ForwardOptions> = {
   transport: { required: aClientTransport },
-  connectTimeout: lenient(aDuration),
-  clients: lenientBoolean,
-  readYourWrites: lenientBoolean,
+  connectTimeout: aDuration,
+  clients: aBoolean,
+  readYourWrites: aBoolean,
 };
 const FORWARD_NAMES = { ...FORWARD_RULES, transport: true };
 
@@ -134,25 +130,19 @@ export const HOST_RULES: OptionRules<CommonOptions> = {
   },
   cluster: { required: clusterRule },
   initial: { required: oneOf('new', 'existing') },
-  members: lenient(
-    listOf("a list, such as [{ id: 'n1', address: 'ws://10.0.0.1:7001' }]", ({ id }) => typeof id === 'string'),
-    isNull,
-  ),
+  members: listOf("a list, such as [{ id: 'n1', address: 'ws://10.0.0.1:7001' }]", ({ id }) => typeof id === 'string'),
   transport: { required: aTransport },
   storage: { required: aStorage },
-  snapshots: lenient(aSnapshotStore, isFalsy),
-  forward: lenient(forwardRule, isFalsy),
-  credential: lenient(rule('a token', (value) => typeof value === 'string')),
+  snapshots: aSnapshotStore,
+  forward: forwardRule,
+  credential: rule('a token', (value) => typeof value === 'string'),
   problems: listOf(
     'a list of objects with a name and a method problem',
     ({ name, problem }) => typeof name === 'string' && typeof problem === 'function',
   ),
-  autoRenew: lenient(aBoolean, isNull),
-  clock: lenient(
-    rule('a Clock', (value) => hasMethods(value, 'now', 'random', 'setTimer', 'defer')),
-    isNull,
-  ),
-  storedGroups: lenient(rule('a function', (value) => typeof value === 'function')),
+  autoRenew: aBoolean,
+  clock: rule('a Clock', (value) => hasMethods(value, 'now', 'random', 'setTimer', 'defer')),
+  storedGroups: rule('a function', (value) => typeof value === 'function'),
   services: servicesRule,
   ...SETTINGS_RULES,
 };

@@ -17,7 +17,8 @@ import { FULL_RETRY_MS, retryDelayOf } from '../disk/reserve.js';
 import { Elections } from './elections.js';
 import { Events, type HostEvents } from '../events.js';
 import type { GroupDriver } from '../group/group-driver.js';
-import { beganWithFewer, establishIdentity } from '../bootstrap/bootstrap.js';
+import { establishIdentity } from '../bootstrap/bootstrap.js';
+import { NO_CLUSTER } from '../bootstrap/init-service.js';
 import { Forwarder } from '../calls/forwarder.js';
 import { FoundMembers } from './found-members.js';
 import type { RaftGroup } from '../group/group.js';
@@ -171,9 +172,6 @@ export class RaftHost {
     this.#contacts = new Contacts(options.id);
     this.events.on('state', ({ group, role }) => {
       if (role === 'leader') this.#found.consider(group);
-    });
-    this.events.on('otherCluster', ({ peer, cluster }) => {
-      if (beganWithFewer(cluster, options)) this.smallerClusterAt(peer);
     });
     if (options.forward !== undefined)
       this.#forwarder = new Forwarder(options.forward, () => this.#limits, options.clock);
@@ -457,8 +455,7 @@ export class RaftHost {
         this.#found.add(node, address);
       },
       onOtherCluster: (peer, _address, cluster) => {
-        this.#groups.otherCluster(peer);
-        if (cluster !== undefined) this.events.emit('otherCluster', { peer, cluster });
+        if (cluster !== NO_CLUSTER) this.#groups.otherCluster(peer);
       },
       onOriginalRunning: () => this.#groups.originalRunning(),
       onDropped: (peer, messages) => {
@@ -644,11 +641,6 @@ export class RaftHost {
   /** Whether the storage has refused a write for lack of space and has had no space above its reserve since. */
   get diskFull(): boolean {
     return this.#disk.full;
-  }
-
-  /** @internal The cluster at the address of `peer` began with some of this node's initial members. */
-  smallerClusterAt(peer: NodeId): void {
-    this.#groups.smallerCluster(peer);
   }
 
   /**

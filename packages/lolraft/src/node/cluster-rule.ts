@@ -1,0 +1,65 @@
+import { type ClusterRule, defaultBootstrap, initializesItself, type Membership } from '@lolraft/node/internal';
+import { clusterIdOf } from '@lolraft/raft-core';
+import { DIRECTORY } from './check-stored.js';
+import { hasPortZero, type Network } from './network.js';
+import type { CheckedOptions } from './options.js';
+import type { Stores } from './stores.js';
+
+/** Milliseconds for which a node that joins shards waits for a host to respond. */
+const JOIN_TIMEOUT = 60_000;
+
+export function bootstrapOf({ bootstrap, members, address, listen }: CheckedOptions): 'auto' | 'manual' {
+  const all = [...Object.values(members), ...(address === undefined ? [] : [address])];
+  return (
+    bootstrap ??
+    defaultBootstrap(
+      all.map((each) => ({ id: '', address: each })),
+      listen === undefined ? [] : [listen],
+    )
+  );
+}
+
+/** Whether an empty node waits for its cluster. */
+export function isManual(options: CheckedOptions): boolean {
+  return bootstrapOf(options) === 'manual' || initializesItself(options.backup, options.restore);
+}
+
+/** What the options of `start` say about the cluster. @param group The group that all initial members run. */
+export function clusterRule(options: CheckedOptions, network: Network, stores: Stores, group: string): ClusterRule {
+  const { cluster: name, clusterId, join = false } = options;
+  const { id, members } = network;
+  const hasShards = group === DIRECTORY;
+  // The addresses tell apart two clusters with one name, such as a test's and the real one.
+  const addresses = JSON.stringify(members.map(({ address }) => address).sort());
+  const isDevelopment = 'dev' in options && options.dev === true;
+  return {
+    id,
+    name,
+    members,
+    clusterId,
+    bootstrap: clusterId !== undefined ? 'never' : isManual(options) ? 'manual' : join ? 'never' : 'auto',
+    // A node with shards must not take part in the cluster of the same app without them.
+    derivedFrom: { name, token: hasShards ? `${addresses} shards` : addresses },
+    needsPeerToJoin: hasShards,
+    whyNoInit: whyNoInit(options, network),
+    storeText: stores.name,
+    folder: stores.folder,
+    joinTimeout: JOIN_TIMEOUT,
+    fixed: isDevelopment ? (store) => developmentCluster(name, network, store) : undefined,
+  };
+}
+
+function whyNoInit({ transport }: CheckedOptions, { address }: Network): string | undefined {
+  if (hasPortZero(address)) return `"raftctl init" cannot reach ${address}: the manual bootstrap needs a fixed port`;
+  if (typeof transport !== 'object') return undefined;
+  return (
+    'this node is empty and must wait for its cluster. It then listens twice, so transport must be a function, ' +
+    'such as () => new GrpcTransport(options)'
+  );
+}
+
+/** Each start restores another state. The id must not depend on it, or clients would refuse the node. */
+function developmentCluster(name: string, network: Network, store: string): Membership {
+  const members = network.members.map((member) => ({ ...member, initialStore: store }));
+  return { cluster: { id: clusterIdOf({ name, token: 'development' }, members) }, initial: 'new', members };
+}
