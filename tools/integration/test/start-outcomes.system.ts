@@ -4,7 +4,7 @@ import { cpSync, createWriteStream, mkdirSync, readFileSync, rmSync } from 'node
 import { pipeline } from 'node:stream/promises';
 import { checkSettings, serve } from '@lolraft/cli/node';
 import type { NodeApp } from '@lolraft/cli/serve';
-import { clusterNameService, listBackups } from '@lolraft/node/internal';
+import { listBackups } from '@lolraft/node/internal';
 import {
   clusterId,
   DEFAULT_GROUP,
@@ -15,6 +15,7 @@ import {
   type RaftStorage,
   RESTORE_GAP,
 } from '@lolraft/raft-core';
+import { clusterNameService } from '@lolraft/raft-client/client/internal';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';

@@ -3,7 +3,7 @@ import {
   Events,
   type HostEvents,
   RaftError,
-  type RaftGroup,
+  type RaftHost,
   StoreRefusedError,
   RemovedError,
 } from '@lolraft/raft-core';
@@ -11,7 +11,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { createLog, type LogLevel } from '../../src/pino/logger.js';
 import { HOST_LINES } from '../../src/log/host-lines.js';
-import { logHost, logShardedHost } from '../../src/log/log-host.js';
+import { logHost, logNode } from '../../src/log/log-host.js';
 import { switchLevelOnSignal } from '../../src/pino/level-switch.js';
 
 type Line = Readonly<Record<string, unknown>>;
@@ -49,7 +49,8 @@ describe('the log', () => {
     const error = new StoreRefusedError('stop n1');
     for (const isBlank of [true, false]) {
       const events = new Events<HostEvents>();
-      logShardedHost({ events, groups: new Map([[group, { failure: error, isBlank } as unknown as RaftGroup]]) }, log);
+      const groups = new Map([[group, { failure: error, isBlank }]]);
+      logNode({ events, groups } as unknown as RaftHost, groupId('directory'), true, log);
       events.emit('stopped', { group, error });
     }
     expect(lines().map(({ level }) => level)).to.deep.equal(['warn', 'fatal']);
