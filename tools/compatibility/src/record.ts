@@ -5,7 +5,6 @@ import path from 'node:path';
 import { ARCHIVED, recordArchive } from './archives.js';
 import { Cluster, MEMBERS } from './cluster.js';
 import { recordDocs } from './docs.js';
-import { listExports } from './exports.js';
 import { FIXTURES } from './fixtures.js';
 import { type Scenario, SCENARIOS } from './scenarios.js';
 import { type Service, SERVICES } from './services.js';
@@ -88,8 +87,6 @@ if (isDue('examples/docs/outputs.json')) {
     cpSync(path.join(checkout, file), path.join(into, file));
   await recordDocs(checkout, commit);
 }
-if (isDue('exports.txt'))
-  writeFileSync(path.join(into, 'exports.txt'), `${(await listExports(checkout)).lines.join('\n')}\n`);
 for (const service of SERVICES)
   for (const storage of service.storages ?? ['wal'])
     if (isDue(`data/${service.name}-${storage}.txt`)) await recordData(checkout, service, storage, into);

@@ -12,7 +12,7 @@ const exportsOf = (release: string): string[] =>
     .split('\n');
 
 function newInternalNames({ internal }: Exports): string[] {
-  const released = new Set(releases().flatMap(exportsOf));
+  const released = new Set(releases('exports.txt').flatMap(exportsOf));
   return internal.filter((line) => !released.has(line));
 }
 
@@ -54,7 +54,7 @@ describe('the public entries', () => {
     current = await listExports(ROOT);
   });
 
-  for (const release of releases())
+  for (const release of releases('exports.txt'))
     it(`have all commands, entries, values, types and members of ${release}`, () => {
       const lines = new Set(current.lines);
       const recorded = exportsOf(release);
