@@ -1,5 +1,5 @@
 # syntax=docker/dockerfile:1
-# From the root of the repository: docker build -f apps/lock/deploy/Dockerfile -t lock:0.4.0 .
+# From the root of the repository: docker build -f apps/lock/deploy/Dockerfile -t lock:0.5.0 .
 
 # The default storage, wal, runs on every processor. --storage rocksdb needs x64.
 FROM node:22-bookworm-slim AS build

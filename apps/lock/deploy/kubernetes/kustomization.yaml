@@ -11,4 +11,4 @@ resources:
   - statefulset.yaml
 images:
   - name: lock
-    newTag: 0.4.0
+    newTag: 0.5.0

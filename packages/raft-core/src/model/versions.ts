@@ -23,7 +23,7 @@ export const CLUSTER_VERSION_MAX = 10;
 export const BUILD_VERSIONS: VersionRange = { min: CLUSTER_VERSION_MIN, max: CLUSTER_VERSION_MAX };
 
 /** The package version, for display. */
-export const BUILD = '0.4.0';
+export const BUILD = '0.5.0';
 /** With the commit as SemVer's build metadata, such as `1.2.3+0a1b2c3d`. */
 export const FULL_VERSION: string = COMMIT === '' ? BUILD : `${BUILD}+${COMMIT}`;
 
