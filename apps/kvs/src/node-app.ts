@@ -309,6 +309,14 @@ export const KVS: NodeApp<KvsSettings> = {
   },
   directory: ({ shards }) => (shards === undefined ? undefined : DIRECTORY),
   portFiles: ({ certFile, keyFile, trustedCaFile }) => ({ certFile, keyFile, trustedCaFile }),
+  ports: ({ id, httpApi, httpMembers, etcdListen, etcdMembers }) => ({
+    httpApi: httpApi === true ? 'required' : 'off',
+    httpMembers,
+    own:
+      etcdListen === undefined
+        ? undefined
+        : { name: "etcd's port", listen: etcdListen, advertise: etcdMembers?.get(id) },
+  }),
   backup: KVS_BACKUP,
   async backupToRestore({ longRevisions, shards }, search, warn) {
     // Shards get long revisions in any case.

@@ -31,6 +31,8 @@ export const LOCK: NodeApp<LockSettings> = {
   what: 'a replicated lock service',
   settings: [HTTP_MEMBERS],
   check: (input) => ({ httpMembers: httpMembersOf(input) }),
+  // `httpListen` may be meant for probes alone, but `httpMembers` has no other use than the API.
+  ports: ({ httpMembers }) => ({ httpApi: httpMembers.size > 0 ? 'required' : 'optional', httpMembers }),
   backup: LOCK_BACKUP,
   async compose(settings) {
     const { compose } = await import('./compose.js');

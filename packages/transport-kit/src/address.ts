@@ -56,6 +56,12 @@ export function isEveryInterface(host: string): boolean {
   return EVERY_INTERFACE.has(host);
 }
 
+/** The host of `scheme://host:port`, without brackets. An address of another form is returned as it is. */
+export function hostOf(address: string): string {
+  const host = URL.canParse(address) ? new URL(address).hostname.replace(/^\[|\]$/g, '') : '';
+  return host === '' ? address : host;
+}
+
 /** The address of a listener, as members of a configuration carry it: `scheme://host:port`. */
 export function formatAddress(scheme: string, host: string, port: number): string {
   return `${scheme}://${host.includes(':') ? `[${host}]` : host}:${String(port)}`;

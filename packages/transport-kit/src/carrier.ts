@@ -52,8 +52,11 @@ export interface ListenerContext {
   /** A client channel has opened that needs no handshake, and carries unfragmented frames. */
   onClient(channel: Channel): void;
   onRefused(reason: string, remote: string): void;
-  /** @internal For a listener that is bound to another host than that of `listen`. */
-  warnIfExposed?(host: string): void;
+  /**
+   * @internal For a listener that may be bound to another host than that of `listen`.
+   * @returns the reason if the rule for ports forbids a connection from this IP address.
+   */
+  remoteProblem?(address: string, security: ChannelSecurity | undefined): string | undefined;
   /** @internal See `Renewals.watch`. */
   watchTls?(server: Server): () => void;
 }

@@ -22,7 +22,14 @@ import {
 import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import { because, type Failure, type ThreadCaller } from '@lolraft/raft-core/internal';
-import { checkMemberAddress, formatAddress, isEveryInterface, parseListen, type ListenAddress } from './address.js';
+import {
+  checkMemberAddress,
+  formatAddress,
+  hostOf,
+  isEveryInterface,
+  parseListen,
+  type ListenAddress,
+} from './address.js';
 import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier.js';
 import { PipelinedClient } from './client/pipelined-client.js';
 import { threadCallerOf } from './client/thread-caller.js';
@@ -55,9 +62,16 @@ import { openRepeatedly } from './connection/repeated-opening.js';
 import { ServedClient } from './server/served-client.js';
 import { duplexResponses } from './server/served-duplex.js';
 import type { AccessPolicy } from './security/access-policy.js';
-import { exposureOf } from './security/exposure.js';
-import { Gate, guarded, ConnectionGuard, type ServiceHandlers } from './security/gate.js';
+import {
+  Gate,
+  guarded,
+  ConnectionGuard,
+  isCertified,
+  NEEDS_CERTIFICATE,
+  type ServiceHandlers,
+} from './security/gate.js';
 import type { NodeName } from './security/node-name.js';
+import { checkPorts, type DataPort, portAccess } from './security/port-rule.js';
 import { RefusalLog } from './security/refusal-log.js';
 import { Renewals } from './security/renewals.js';
 import { revocationCheck } from './security/revocation.js';
@@ -69,13 +83,19 @@ export interface FrameTransportOptions {
   readonly listen?: string | number | { readonly host?: string; readonly port: number };
   /** The address at which others reach this node. Required if `listen` is a wildcard. Default: the listen address. */
   readonly advertise?: string | undefined;
-  /** The certificates for incoming and outgoing connections. Without them, traffic is not encrypted. */
+  /** The certificates for incoming and outgoing connections. Required beyond loopback. Default: no TLS. */
   readonly tls?: TlsOptions | undefined;
   /**
-   * The access policy for clients. Without one, every client has full access. `parseAccessFile` reads one from text.
+   * The access policy for clients. `parseAccessFile` reads one from text. Without one, every client has full access,
+   * and beyond loopback needs a certificate of `tls.ca`.
    */
   readonly access?: AccessPolicy | undefined;
-  /** Called at startup if the node is exposed, or waits for its host name. Default: `process.emitWarning`. */
+  /**
+   * Lets the transport listen or advertise beyond loopback without TLS or credentials, in a network that something else
+   * protects. `access` still applies. Default: false.
+   */
+  readonly insecure?: boolean | undefined;
+  /** Called at startup if the node waits for its host name. Default: `process.emitWarning`. */
   readonly onWarning?: (warning: string) => void;
   /** Overrides of the `TransportLimits` on connections, calls and messages. */
   readonly limits?: Partial<TransportLimits>;
@@ -91,6 +111,7 @@ export const FRAME_OPTIONS: OptionNames<FrameTransportOptions> = {
   advertise: true,
   tls: true,
   access: true,
+  insecure: true,
   onWarning: true,
   limits: true,
   timings: true,
@@ -102,6 +123,8 @@ export interface ReloadOptions {
   readonly tls?: TlsOptions | undefined;
   readonly access?: AccessPolicy | undefined;
 }
+
+const OPTION_NAMES = { tls: '`tls`', authority: '`tls.ca`', policy: '`access`', insecure: '`insecure: true`' };
 
 /** A placeholder for validating a name pattern before the cluster id is known. */
 const ANY_CLUSTER = '0'.repeat(32) as ClusterId;
@@ -149,7 +172,7 @@ export class FrameTransport implements Transport {
   #fallbackAddresses: ReadonlyMap<NodeId, string> = new Map();
   #address: string | undefined;
 
-  /** @throws {InvalidArgumentError} if an option is invalid. */
+  /** @throws {InvalidArgumentError} if an option is invalid, or if the options would open the port to strangers. */
   constructor(
     carrier: (limits: TransportLimits, timings: TransportTimings) => Carrier,
     options: FrameTransportOptions,
@@ -180,6 +203,24 @@ export class FrameTransport implements Transport {
         `listening on every interface (${this.#listen.host}) needs \`advertise\`: where others reach this node`,
       );
     }
+    if (typeof (options.insecure ?? false) !== 'boolean')
+      throw new InvalidArgumentError('`insecure` must be true or false');
+    checkPorts([this.dataPort]);
+    this.#gate.needsCertificate = portAccess(this.dataPort).type === 'needsCertificate';
+  }
+
+  /** @internal The current settings, for the rule for ports. */
+  get dataPort(): DataPort {
+    const { advertise, insecure } = this.#options;
+    return {
+      name: "the transport's port",
+      hosts: [this.#listen.host, ...(advertise === undefined ? [] : [hostOf(advertise)])],
+      tls: this.#tls && { ca: this.#tls.ca, require: this.#tls.require },
+      hasPolicy: this.#gate.authenticator !== undefined,
+      acceptsPeers: true,
+      insecure: insecure === true,
+      optionNames: OPTION_NAMES,
+    };
   }
 
   get #advertised(): string | undefined {
@@ -233,7 +274,7 @@ export class FrameTransport implements Transport {
       onOpen: (channel) => this.#onOpen(identity, handlers, channel),
       onClient: (channel) => this.#onClient(handlers, channel),
       onRefused: (reason, remote) => handlers.onRefused(reason, remote),
-      warnIfExposed: (host) => this.#warnIfExposed(host),
+      remoteProblem: (address, security) => this.#remoteProblem(address, security),
       watchTls: (server) => this.#renewals.watch(server),
     });
     this.#listener = listener;
@@ -256,7 +297,6 @@ export class FrameTransport implements Transport {
     }
     if (this.#isClosing()) throw new ClosedError('the transport');
     this.#state = 'started';
-    this.#warnIfExposed(this.#listen.host);
     this.#peers.set(this.#wanted, this.#fallbackAddresses);
   }
 
@@ -265,18 +305,17 @@ export class FrameTransport implements Transport {
     runIsolated(() => onWarning(text));
   }
 
-  #warnIfExposed(host: string): void {
-    const tls = this.#tls;
-    const verifies = tls !== undefined && tls.require !== 'nobody';
-    const policy = this.#gate.authenticator !== undefined;
-    for (const problem of exposureOf({ host, tls: tls !== undefined, verifies, policy }))
-      this.#warn(problem, 'LOL_EXPOSED');
+  #remoteProblem(address: string, security: Channel['security']): string | undefined {
+    const access = portAccess({ ...this.dataPort, hosts: [address] });
+    if (access.type === 'refused') return access.problem;
+    return access.type === 'needsCertificate' && !isCertified(security) ? NEEDS_CERTIFICATE : undefined;
   }
 
   /**
    * Replaces the certificates or the access policy without a restart. Later calls on open connections are checked
    * against the new policy. Connections to peers are replaced by ones with the new certificates.
-   * @throws {InvalidArgumentError} if an option is invalid, or TLS would be switched on or off. Nothing changes then.
+   * @throws {InvalidArgumentError} if an option is invalid, TLS would be switched on or off, or the port would be open
+   * to strangers. Nothing changes then.
    */
   reload(options: ReloadOptions): void {
     warnOfUnknownOptions('FrameTransport.reload', options, { tls: true, access: true });
@@ -292,6 +331,8 @@ export class FrameTransport implements Transport {
           '`require` and `nodeName` cannot change later: set them in `tls` of the constructor of the transport, ' +
             'and give a node with `tlsCert` the same values as `tlsRequire` and `tlsNodeName`',
         );
+      const port = this.dataPort;
+      checkPorts([{ ...port, tls, hasPolicy: port.hasPolicy || access !== undefined }]);
     }
     // Validate before changing anything.
     const applyPolicy = access === undefined ? undefined : this.#gate.prepare(access);
@@ -453,7 +494,7 @@ export class FrameTransport implements Transport {
 
   /**
    * Connects a client in this process, without a socket. Its calls have the limits and the access checks of a client
-   * without a certificate, or with this node's current one if `asNode` is set.
+   * without a certificate, or with this node's current one if `asNode` is set or every caller needs one.
    * @throws {UnavailableError} unless the transport is running.
    * @internal
    */
@@ -466,7 +507,8 @@ export class FrameTransport implements Transport {
       new Connection(end, NO_OWNER, this.#flusher, this.#connectionOptions);
     const local = new LocalChannel();
     this.#track(local.ended);
-    const security = (): Channel['security'] => (asNode ? ownSecurity(this.#tls) : undefined);
+    const presentsCertificate = asNode || portAccess(this.dataPort).type === 'needsCertificate';
+    const security = (): Channel['security'] => (presentsCertificate ? ownSecurity(this.#tls) : undefined);
     // Read again when the certificate expires: the connection outlives it.
     const credentials = {
       get security() {

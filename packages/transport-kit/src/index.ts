@@ -89,7 +89,7 @@ export { checkPolicy, checkRole } from './security/access-policy.js';
 /** @internal */
 export { isOutOfDate, namesOf } from './security/certificate-names.js';
 /** @internal */
-export { exposureOf, isLoopback } from './security/exposure.js';
+export { isLoopback } from './security/loopback.js';
 /** @internal */
 export { guarded } from './security/gate.js';
 /** @internal */

@@ -13,3 +13,6 @@ export { parseDate, readDate } from './date.js';
 export { nextTokenId, tokenName } from './security/token.js';
 export { isAddressInUse, listenFailure } from './server/listen-failure.js';
 export { ArrivalTimer, MIN_BYTES_PER_MS, TOO_SLOW } from './server/arrival-timer.js';
+export { hostOf } from './address.js';
+export { checkPorts, type DataPort, InsecurePortError, portAccess } from './security/port-rule.js';
+export { NEEDS_CERTIFICATE } from './security/gate.js';

@@ -1,6 +1,7 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Authority, type Certificate } from '@lolraft/raft-testkit/certificates';
 import { freePort, until } from '@lolraft/tool-process-kit';
+import { InsecurePortError } from '@lolraft/transport-kit/internal';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { once } from 'node:events';
@@ -108,14 +109,27 @@ describe("a transport on its user's server", () => {
     expect(await text(idle)).to.include('200 OK');
   });
 
-  it('warns once the server listens beyond this machine', async () => {
-    const [server, warnings] = [createServer(), [] as string[]];
-    const port = await freePort();
-    await start({ server, advertise: `ws://127.0.0.1:${port}`, onWarning: (warning) => warnings.push(warning) });
-    expect(warnings).to.deep.equal([]);
-    server.address = () => ({ address: '::', family: 'IPv6', port });
-    await listening(server, port);
-    expect(warnings.join()).to.include('without TLS').and.include('without an access policy');
+  /** Makes the server's sockets seem to come from another machine. */
+  function fromAfar<T extends Server>(server: T): T {
+    const event = server instanceof https.Server ? 'secureConnection' : 'connection';
+    server.prependListener(event, (socket) => Object.defineProperty(socket, 'remoteAddress', { value: '192.0.2.1' }));
+    return server;
+  }
+
+  it('refuses remote sockets if it advertises loopback, unless it is insecure', async () => {
+    const server = await listening(fromAfar(createServer(echo)));
+    const node = await start({ server });
+    expect(await failureOf(call(node))).to.include('403');
+    expect(node.refused.join()).to.include('beyond loopback (192.0.2.1)');
+    expect(await post(node.port, '/')).to.equal('web');
+    await node.close();
+    expect(await call(await start({ server, insecure: true }))).to.equal('query');
+  });
+
+  it('refuses to advertise an address beyond loopback without TLS', () => {
+    const server = createServer();
+    expect(() => new WsTransport({ server, advertise: 'ws://n1.example' })).to.throw(InsecurePortError);
+    server.address = () => ({ address: '::', family: 'IPv6', port: 80 });
     expect(() => new WsTransport({ server })).to.throw(InvalidArgumentError, 'every interface');
   });
 
@@ -134,6 +148,13 @@ describe("a transport on its user's server", () => {
       { ...tls, ca: [tls.ca, other.cert], requestCert: true, rejectUnauthorized: false, ...options },
       echo,
     );
+
+  it('demands a certificate of remote sockets if it has no access policy', async () => {
+    const node = await start({ server: await listening(fromAfar(secure())), tls });
+    expect(await failureOf(call(node, { ca: tls.ca }))).to.include('403');
+    expect(await failureOf(call(node, { ca: tls.ca, ...other.issueFor('orders') }))).to.include('403');
+    expect(await call(node, { ca: tls.ca, ...authority.issueFor('orders') })).to.equal('query');
+  });
 
   it('refuses a server that cannot support its options', () => {
     const cases: [WsTransportOptions, string][] = [

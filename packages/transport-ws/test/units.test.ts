@@ -34,7 +34,9 @@ describe('addresses', () => {
   it('with a wildcard host need an advertised address', () => {
     expect(() => new WsTransport({ listen: '0.0.0.0:0' })).to.throw('advertise');
     expect(() => new WsTransport({ listen: '[::]:0' })).to.throw('advertise');
-    expect(new WsTransport({ listen: '0.0.0.0:0', advertise: 'ws://n1:7001' }).address).to.equal('ws://n1:7001');
+    expect(new WsTransport({ listen: '0.0.0.0:0', advertise: 'ws://n1:7001', insecure: true }).address).to.equal(
+      'ws://n1:7001',
+    );
     expect(() => new WsTransport({ advertise: 'n1:7001' })).to.throw('is not valid');
     expect(() => new WsTransport().address).to.throw('once the transport has started');
   });

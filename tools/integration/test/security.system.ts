@@ -1,5 +1,6 @@
 import { describe, it } from 'mocha';
 import { abuseScenarios } from './security/abuse.js';
+import { exposureScenarios } from './security/exposure.js';
 import { identityScenarios } from './security/identity.js';
 import { renewalCases } from './security/renewal.js';
 import { reloadScenarios } from './security/reload.js';
@@ -11,6 +12,7 @@ for (const adapter of TRANSPORTS) {
   describe(`security over ${adapter.name}`, () => {
     identityScenarios(adapter);
     roleScenarios(adapter);
+    exposureScenarios(adapter);
     reloadScenarios(adapter);
     revocationScenarios(adapter);
     abuseScenarios(adapter);

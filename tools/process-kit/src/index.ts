@@ -5,7 +5,7 @@ export { diskWarning, makeDataFolder } from './data-folder.js';
 export { compileGo } from './go-program.js';
 export { LocalCluster } from './local-cluster.js';
 export { applyDiff, replaceOnce } from './page-diff.js';
-export { freePort, freePortRange, freePorts, isListening, privateLoopback } from './ports.js';
+export { DISGUISED_LOOPBACK, freePort, freePortRange, freePorts, isListening, privateLoopback } from './ports.js';
 export { type Command, ProcessCluster, type ProcessNode } from './process-cluster.js';
 export { quickModules } from './quick-modules.js';
 export { type Change, changedProgram, quickProgram } from './quick-program.js';

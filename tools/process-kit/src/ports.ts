@@ -95,3 +95,9 @@ export async function freePorts(count: number): Promise<number[]> {
 export function privateLoopback(): string {
   return process.platform === 'linux' ? `127.${randomInt(1, 255)}.${randomInt(256)}.${randomInt(1, 255)}` : '127.0.0.1';
 }
+
+/**
+ * A host that the system resolves to 127.0.0.1, but that lol does not take for loopback. With it, a test gets the
+ * rule for ports beyond loopback, and opens no port to the network.
+ */
+export const DISGUISED_LOOPBACK = '127.1';

@@ -14,28 +14,23 @@ export interface HttpCaller {
 /** Applies the node's access policy to the HTTP routes of an app. Health and metrics are exempt. */
 export class HttpAccess {
   readonly #nodes: NodeName | undefined;
-  readonly #requiresCertificate: boolean;
+  readonly #withoutCertificate: string | undefined;
   #authenticator: Authenticator | undefined;
 
   /**
-   * @param policy Undefined gives every caller full access.
+   * @param policy Undefined gives full access to every caller that is let in.
    * @param nodes Undefined if the callers' authority is not that of the nodes.
-   * @param requiresCertificate Whether callers need a certificate even without a policy, as on the node's transport.
+   * @param withoutCertificate If callers need a certificate while there is no policy: the refusal of the others.
    */
-  constructor(policy: AccessPolicy | undefined, nodes: NodeName | undefined, requiresCertificate = false) {
+  constructor(policy: AccessPolicy | undefined, nodes: NodeName | undefined, withoutCertificate?: string) {
     this.#nodes = nodes;
-    this.#requiresCertificate = requiresCertificate;
+    this.#withoutCertificate = withoutCertificate;
     if (policy !== undefined) this.renew(policy);
   }
 
   /** Replaces the policy for later requests. @throws {InvalidArgumentError} and keeps the previous policy. */
   renew(policy: AccessPolicy): void {
     this.#authenticator = new Authenticator(checkPolicy(policy), this.#nodes);
-  }
-
-  /** Whether an access policy is set. */
-  get hasPolicy(): boolean {
-    return this.#authenticator !== undefined;
   }
 
   /**
@@ -45,8 +40,8 @@ export class HttpAccess {
    */
   authorize(needed: AccessRole, { headers, certificate }: HttpCaller): string | undefined {
     if (this.#authenticator === undefined) {
-      if (this.#requiresCertificate && certificate === undefined)
-        throw new UnauthenticatedError('every caller must present a certificate, which needs --http-tls mutual');
+      if (this.#withoutCertificate !== undefined && certificate === undefined)
+        throw new UnauthenticatedError(this.#withoutCertificate);
       return undefined;
     }
     const security = certificate === undefined ? undefined : { authorized: true, problem: '', certificate };

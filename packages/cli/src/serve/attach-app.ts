@@ -1,15 +1,26 @@
-import type { Monitoring, NodeSecurity } from '@lolraft/node/internal';
+import { isAtForeignName, type Monitoring, type NodeSecurity } from '@lolraft/node/internal';
 import { PermissionDeniedError, type RaftHost, UnauthenticatedError } from '@lolraft/raft-core';
 import { DEFAULT_NODE_NAME, NodeName, nodeNameOf } from '@lolraft/transport-kit';
-import { revocationCheck } from '@lolraft/transport-kit/internal';
+import { NEEDS_CERTIFICATE, revocationCheck } from '@lolraft/transport-kit/internal';
 import type { Logger } from 'pino';
 import { HttpAccess, type HttpCaller } from '../http/http-access.js';
 import { HttpForwarder } from '../http/http-forwarder.js';
+import { ownNamesOf } from '../http/own-names.js';
 import type { Settings } from '../settings/settings.js';
-import type { AppHttp, AppSecurity, Composition } from './node-app.js';
+import { needsCertificate, type ServedPort } from './data-ports.js';
+import type { AppHttp, AppPorts, AppSecurity, Composition } from './node-app.js';
+
+const NEEDS_MUTUAL_TLS = 'every caller must present a certificate, which needs --http-tls mutual';
+const FOREIGN_NAME =
+  'without TLS or an access file, this node responds only at its IP address, at localhost, and at the names in its ' +
+  'settings: add this name to --http-names';
+const NO_API =
+  'the JSON API is not served: beyond loopback it needs --http-tls with --access-file or --tls-ca, or else --insecure';
 
 interface AttachDeps {
   readonly settings: Settings;
+  readonly ports: readonly ServedPort[];
+  readonly appPorts: AppPorts | undefined;
   readonly security: NodeSecurity;
   readonly monitoring: Monitoring;
   readonly log: Logger;
@@ -20,37 +31,46 @@ interface AttachDeps {
  * @returns The function that undoes that.
  */
 export async function attachApp(app: Composition, host: RaftHost, deps: AttachDeps): Promise<() => Promise<void>> {
-  const { settings, security, monitoring, log } = deps;
-  const { http } = monitoring;
-  const requiresCertificate = security.tls?.require === 'everybody';
+  const { settings, ports, appPorts, security, monitoring, log } = deps;
+  const http = ports.some(({ kind }) => kind === 'httpApi') ? monitoring.http : undefined;
+  if (http !== monitoring.http && appPorts?.httpApi !== 'off') log.info(NO_API);
+  const hasPolicy = (): boolean => security.access !== undefined;
   const nodes = new NodeName(settings.tlsNodeName ?? DEFAULT_NODE_NAME, host.clusterId);
-  const access = new HttpAccess(security.access, nodes, requiresCertificate);
   const revocation = revocationCheck(nodeNameOf(security.tls, host.clusterId), host);
   const checkRevocation = (certificate: HttpCaller['certificate']): void => {
     const revoked = revocation(certificate);
     if (revoked !== undefined) throw new UnauthenticatedError(revoked.message);
   };
-  const authorize: HttpAccess['authorize'] = (role, caller) => {
-    checkRevocation(caller.certificate);
-    return access.authorize(role, caller);
+  const authorizerOf = (kind: ServedPort['kind']): HttpAccess['authorize'] => {
+    const bySetting = security.tls?.require === 'everybody' ? NEEDS_MUTUAL_TLS : undefined;
+    const access = new HttpAccess(
+      security.access,
+      nodes,
+      needsCertificate(ports, kind) ? NEEDS_CERTIFICATE : bySetting,
+    );
+    security.onAccess((policy) => access.renew(policy));
+    return (role, caller) => {
+      checkRevocation(caller.certificate);
+      return access.authorize(role, caller);
+    };
   };
+  const authorizeApi = authorizerOf('httpApi');
+  const ownNames = ownNamesOf(settings, appPorts?.httpMembers);
   const forwarder = new HttpForwarder(security.tls);
   const appHttp: AppHttp | undefined = http && {
     mount: (routes) => http.mount(routes),
     authorize(role, caller) {
-      if (!access.hasPolicy && http.mayBeRebound(caller.headers))
-        throw new PermissionDeniedError(
-          'a browser may use this node only as localhost or by its IP address: for other names, give it an access file',
-        );
-      return authorize(role, caller);
+      // Against DNS rebinding. With TLS the browser checks the name, and with a policy the page has no token.
+      if (settings.httpTls === 'off' && !hasPolicy() && isAtForeignName(caller.headers, ownNames))
+        throw new PermissionDeniedError(FOREIGN_NAME);
+      return authorizeApi(role, caller);
     },
     passOn: (url, request) => forwarder.forward(url, request),
   };
   security.onTls((tls) => forwarder.renew(tls));
-  security.onAccess((policy) => access.renew(policy));
   const appSecurity: AppSecurity = {
-    hasPolicy: () => access.hasPolicy,
-    authorize,
+    hasPolicy,
+    authorize: authorizerOf('app'),
     checkRevocation,
     checkOwnCalls: (credential) => security.checkOwnCalls(credential),
     tls: security.tls,
@@ -61,7 +81,10 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   return async () => await detach?.();
 }
 
-/** The authority of a port with its own certificates names clients of the access policy, and never a node. */
+/**
+ * The authority of a port with its own certificates names clients of the access policy, and never a node. If the port
+ * has one, its handshake already demands a certificate.
+ */
 function portSecurity(shared: AppSecurity, security: NodeSecurity): AppSecurity | undefined {
   if (security.portTls === undefined) return undefined;
   const access = new HttpAccess(security.access, undefined);

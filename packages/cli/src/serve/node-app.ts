@@ -36,6 +36,8 @@ export interface NodeApp<Own extends object = object> {
   directory?(own: Own): string | undefined;
   /** @internal The certificate files of the app's own port. The node reloads them: see `AppSecurity.port`. */
   portFiles?(own: Own): PortFiles;
+  /** @internal The ports on which the app serves data, besides that of the node. */
+  ports?(settings: Settings & Own): AppPorts;
   /** How backups hold the state. Without it, `--restore` takes the state as it is. */
   readonly backup?: AppBackup;
   /** @internal Replaces `backup` for one restore, if the first state also depends on the settings or the archive. */
@@ -46,6 +48,19 @@ export interface NodeApp<Own extends object = object> {
    * the app of `group`. It does not attach those parts.
    */
   compose(settings: Settings & Own): MaybePromise<Composition>;
+}
+
+/** @internal */
+export interface AppPorts {
+  /**
+   * Whether the app serves data at `httpListen`. If that would be open to strangers, an `optional` API is left out, and
+   * a `required` one prevents the start. Default: `optional`.
+   */
+  readonly httpApi?: 'off' | 'optional' | 'required';
+  /** The URLs at which the members serve that API. */
+  readonly httpMembers?: ReadonlyMap<string, string> | undefined;
+  /** A server of the app, which has the certificates of `portFiles`, or else those of the node. */
+  readonly own?: { readonly name: string; readonly listen: string; readonly advertise: string | undefined } | undefined;
 }
 
 /** The app's parts of one node. */
@@ -62,7 +77,7 @@ export interface Composition extends AppParts {
   readonly clientMemory?: ClientMemory;
   /**
    * Called once the node has started.
-   * @param http Undefined if the node serves nothing over HTTP.
+   * @param http Undefined if the node has no HTTP port, or if that port would give data to strangers.
    * @param security For other servers that the app runs.
    * @returns a function that is called before the node stops, while it still serves requests.
    * @throws to abort the node's start.

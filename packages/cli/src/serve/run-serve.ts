@@ -4,12 +4,14 @@ import { LocalFileError } from '../client/local-file-error.js';
 import { AbortedError, InvalidArgumentError, RaftError, RemovedError, UnavailableError } from '@lolraft/raft-core';
 import { createLog, switchLevelOnSignal } from '@lolraft/node/pino';
 import { type End, supervise } from '@lolraft/node';
+import { checkPorts } from '@lolraft/transport-kit/internal';
 import type { Logger } from 'pino';
 import { checkSettings } from '../settings/check-settings.js';
 import { type Options, mergeWithFile, readConfig } from '../settings/config-file.js';
 import type { NodeApp } from './node-app.js';
 import { finishReplacement, replaceOldCopy, resumeReplacement } from '../cluster/old-copy.js';
 import { markRemoved } from '../cluster/removed-mark.js';
+import { dataPortsOf } from './data-ports.js';
 import { checkFiles } from './security.js';
 import { serve } from './serve.js';
 import type { Settings } from '../settings/settings.js';
@@ -112,6 +114,8 @@ export async function runServe<Own extends object>(
   let settings: Settings & Own;
   try {
     settings = readSettings(app, values, environment);
+    // `serve` checks this too, but an unfinished replacement of the data directory is resumed before it.
+    checkPorts(dataPortsOf(app, settings));
     if (values['checkConfig'] === true) {
       checkFiles(settings, app.portFiles?.(settings));
       checkLocations(settings, (text) => process.stderr.write(`${app.name}: warning: ${text}\n`));

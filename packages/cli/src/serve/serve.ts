@@ -2,6 +2,7 @@ import { openStorage } from '@lolraft/data-directory';
 import type { HttpTls } from '@lolraft/node';
 import {
   type Composition as NodeComposition,
+  hidesKeys,
   initializesItself,
   Monitoring,
   type NodeSecurity,
@@ -19,7 +20,8 @@ import {
 } from '@lolraft/raft-core';
 import { classifyStore } from '@lolraft/raft-core/internal';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { parseListen, type TlsOptions } from '@lolraft/transport-kit';
+import type { TlsOptions } from '@lolraft/transport-kit';
+import { checkPorts } from '@lolraft/transport-kit/internal';
 import type { Logger } from 'pino';
 import { openBucket } from '../backup/open-bucket.js';
 import { openReplayApp } from '../backup/replay-app.js';
@@ -29,6 +31,7 @@ import { clusterRule, isManual, warnOfEditedMembers } from '../cluster/cluster-r
 import { checkNotRemoved } from '../cluster/removed-mark.js';
 import type { Settings } from '../settings/settings.js';
 import { attachApp } from './attach-app.js';
+import { dataPortsOf, needsCertificate, type ServedPort } from './data-ports.js';
 import { connectionLimits } from './descriptors.js';
 import type { Composition, NodeApp } from './node-app.js';
 import { readSecrets } from './security.js';
@@ -59,13 +62,14 @@ export async function serve<Own extends object>(
   const security = readSecrets(initialSettings, app.portFiles?.(initialSettings));
   // The search for a cluster may take long, so wrong addresses are refused first.
   usesGrpc(initialSettings);
-  parseListen(initialSettings.listen);
+  const ports = dataPortsOf(app, initialSettings);
+  checkPorts(ports);
   const { id, groups, restore: file, restoreIndex, drainDelay, drainTimeout } = initialSettings;
   const warn = (text: string): void => log.warn(text);
   const archive = checkLocations(initialSettings, warn);
   const clients = new AnyClientTransport(security.tls);
   security.onTls((tls) => clients.reload(tls));
-  const opened = await openResources(initialSettings, security, log).catch((error: unknown) => {
+  const opened = await openResources(initialSettings, ports, security, log).catch((error: unknown) => {
     const advice = error instanceof StorageFormatError ? app.explainDirectory?.(initialSettings.dataDir) : undefined;
     throw advice === undefined ? error : new StorageFormatError(advice, error);
   });
@@ -119,11 +123,12 @@ export async function serve<Own extends object>(
       // An app that places its groups opens the backup itself.
       if (restore !== undefined) settings = { ...settings, restore: madeFile ?? file };
       const own = (parts = await app.compose(settings));
+      const appPorts = app.ports?.(settings);
       const transport = abortStartOn(signal, await openTransport(settings, security, warn, own.clientMemory));
       return {
         app: own,
         host: { transport, ...hostOptions(settings, own, clients) },
-        attach: (started) => attachApp(own, started, { ...opened, settings, security, log }),
+        attach: (started) => attachApp(own, started, { ...opened, settings, ports, appPorts, security, log }),
       };
     },
     drainDelay,
@@ -140,20 +145,21 @@ export async function serve<Own extends object>(
 /** The HTTP server comes first, so that `/livez` responds while a large storage opens. */
 async function openResources(
   settings: Settings,
+  ports: readonly ServedPort[],
   security: NodeSecurity,
   log: Logger,
 ): Promise<Pick<RunOptions, 'monitoring' | 'storage' | 'snapshots'>> {
   const { id, statusPage, httpListen: listen, storage: name } = settings;
-  const { tls, access } = security;
-  const isRestricted = access !== undefined || tls?.require === 'everybody';
+  const { tls } = security;
+  const isRestricted = hidesKeys(ports, listen);
   const metricsPage = listen === undefined ? undefined : new MetricsPage();
   const monitoring = new Monitoring({ id, statusPage, isRestricted, metricsPage });
-  const https = tls !== undefined && settings.httpTls !== 'off' && { tls: httpsOf(tls, settings) };
+  const https = tls !== undefined && settings.httpTls !== 'off' && { tls: httpsOf(tls, settings, ports) };
   let snapshots: SnapshotStore | undefined;
   try {
     if (listen !== undefined)
       await monitoring.listen({ listen, maxConnections: connectionLimits().http, ...https }, log);
-    if (https) security.onTls((renewed) => monitoring.http?.renewTls(httpsOf(renewed, settings)));
+    if (https) security.onTls((renewed) => monitoring.http?.renewTls(httpsOf(renewed, settings, ports)));
     snapshots = await openSnapshots(settings);
     const storage = name === 'memory' ? new MemoryStorage() : await openStorage(settings.dataDir, { storage: name });
     return { monitoring, storage, snapshots };
@@ -163,8 +169,10 @@ async function openResources(
   }
 }
 
-function httpsOf({ cert, key, ca }: TlsOptions, { httpTls }: Settings): HttpTls {
-  return { cert, key, requireCertificate: httpTls === 'mutual', ca };
+function httpsOf({ cert, key, ca }: TlsOptions, { httpTls }: Settings, ports: readonly ServedPort[]): HttpTls {
+  // Only the routes of the API insist on a requested certificate, so probes need none.
+  const requestCertificate = needsCertificate(ports, 'httpApi');
+  return { cert, key, requireCertificate: httpTls === 'mutual', requestCertificate, ca };
 }
 
 function hostOptions(

@@ -28,8 +28,9 @@ export async function openTransport(
   clientMemory?: ClientMemory,
 ): Promise<Transport> {
   const { tls, access } = security;
-  const { listen, advertise } = settings;
-  const options = { listen, advertise, tls, access, clientMemory, onWarning, limits: connectionLimits().transport };
+  const { listen, advertise, insecure } = settings;
+  const limits = connectionLimits().transport;
+  const options = { listen, advertise, tls, access, insecure, clientMemory, onWarning, limits };
   if (!usesGrpc(settings)) return security.keepCurrent(new WsTransport(options));
   const { GrpcTransport } = await import('@lolraft/transport-grpc');
   return security.keepCurrent(new GrpcTransport(options));

@@ -88,6 +88,13 @@ function groupsOf(raw: RawSettings, directory: string | undefined): string[] {
   return names.map((name) => groupId(name));
 }
 
+function httpNamesOf({ httpNames }: RawSettings): string[] | undefined {
+  if (httpNames === undefined) return undefined;
+  const names = listOf(httpNames);
+  if (names?.every((name) => /^[\w.-]+$/.test(name)) === true) return names;
+  return fail('httpNames', 'a list of host names without ports, like lock,lock.example', httpNames);
+}
+
 /**
  * Validates the merged flags, environment and file, and fills in the defaults.
  * @throws {InvalidArgumentError} that names the setting and what it must be.
@@ -178,6 +185,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     tlsNodeName: text(raw, 'tlsNodeName'),
     tlsRequire: choice(raw, 'tlsRequire', 'peers', ['peers', 'everybody']),
     accessFile: pathOf(raw, 'accessFile'),
+    insecure: choice(raw, 'insecure', 'false', ['true', 'false']) === 'true',
     snapshots,
     snapshotEntries: integer(raw, 'snapshotEntries', DEFAULT_COMPACTION.entries, Number.MAX_SAFE_INTEGER),
     snapshotBytes: integer(raw, 'snapshotBytes', DEFAULT_COMPACTION.bytes, Number.MAX_SAFE_INTEGER),
@@ -193,6 +201,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     forward: choice(raw, 'forward', 'false', ['true', 'false']) === 'true',
     httpListen,
     httpTls,
+    httpNames: httpNamesOf(raw),
     statusPage,
     drainDelay: duration(raw, 'drainDelay', 0, 600_000, 0),
     drainTimeout: duration(raw, 'drainTimeout', DEFAULT_DRAIN_TIMEOUT, 600_000, 0),

@@ -122,7 +122,14 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     flag: '--access-file <file>',
     description:
       'file with the tokens and certificates that may call the node, and their roles (default: ' +
-      'everyone may do everything)',
+      'every caller may do everything, and beyond loopback needs a certificate of --tls-ca)',
+  },
+  {
+    key: 'insecure',
+    flag: '--insecure <true|false>',
+    description:
+      'serve data beyond loopback without TLS or credentials, in a network that something else protects; ' +
+      '--access-file still applies (default: false)',
   },
   {
     key: 'snapshots',
@@ -238,6 +245,13 @@ const COMMON: readonly Setting<keyof Settings>[] = [
     key: 'httpTls',
     flag: '--http-tls <off|server|mutual>',
     description: 'serve them over TLS: to everyone, or only to callers with a certificate of --tls-ca (default: off)',
+  },
+  {
+    key: 'httpNames',
+    flag: '--http-names <list>',
+    description:
+      'further host names at which a JSON API without TLS or --access-file responds (default: only IP addresses, ' +
+      'localhost, and the names in other settings)',
   },
   {
     key: 'statusPage',

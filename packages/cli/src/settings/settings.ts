@@ -43,6 +43,8 @@ export interface Settings {
   readonly tlsRequire: 'peers' | 'everybody';
   /** File that says who may call the node, see docs/security.md. */
   readonly accessFile: string | undefined;
+  /** Whether ports may serve data beyond loopback without TLS or credentials. Absent: no. */
+  readonly insecure?: boolean;
   /** Where snapshots go, see `parseSnapshotLocation`. */
   readonly snapshots: string;
   readonly snapshotEntries: number;
@@ -75,6 +77,8 @@ export interface Settings {
   /** Where health and metrics are served; undefined: nowhere. */
   readonly httpListen: string | undefined;
   readonly httpTls: (typeof HTTP_TLS)[number];
+  /** Further values of the header `Host` that a JSON API without TLS or an access file accepts. */
+  readonly httpNames?: readonly string[] | undefined;
   /** Whether `httpListen` serves `/status` too. Absent: no. */
   readonly statusPage?: boolean;
   /**

@@ -1,5 +1,4 @@
-import { isIP } from 'node:net';
-import { NodeSecurity } from '@lolraft/node/internal';
+import { checkPorts, type DataPort, NodeSecurity } from '@lolraft/node/internal';
 import {
   InvalidArgumentError,
   nodeId,
@@ -8,6 +7,7 @@ import {
   type Transport,
 } from '@lolraft/raft-core';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
+import { dataPortsOf, listenOf } from './data-ports.js';
 import type { CheckedOptions } from './options.js';
 
 /** The ids, addresses and transports of a node. Nothing listens yet. */
@@ -22,9 +22,11 @@ export interface Network {
   readonly newTransport: () => Transport;
   readonly clientTransport: ClientTransport;
   readonly security: NodeSecurity;
+  /** They have passed the rule for ports. */
+  readonly dataPorts: readonly DataPort[];
 }
 
-/** @throws {InvalidArgumentError} on an id or address that can never work. */
+/** @throws {InvalidArgumentError} on an id or address that can never work, or a port that is open to strangers. */
 export function networkOf(options: CheckedOptions): Network {
   const { transport: own } = options;
   const security = new NodeSecurity({ ...options, handlesSignals: options.endOnSignals });
@@ -46,14 +48,20 @@ export function networkOf(options: CheckedOptions): Network {
   const create = (): Transport =>
     (typeof own === 'function' ? own() : own) ??
     new WsTransport({
-      listen: options.listen ?? listenOf(address),
+      listen: listenOf(options, address),
       ...(!hasPortZero(address) && { advertise: address }),
       tls,
       access,
+      insecure: options.insecure,
     });
   const hasFiles = (options.tlsCert ?? options.accessFile) !== undefined;
   const newTransport = (): Transport => (hasFiles ? security.keepCurrent(reloadable(create())) : create());
-  return { id, address, members, peers, transport: newTransport(), newTransport, clientTransport, security };
+  // The default transport is made after the check, whose message names the options of `start`.
+  const ownTransport = options.transport === undefined ? undefined : newTransport();
+  const dataPorts = dataPortsOf(options, address, ownTransport);
+  checkPorts(dataPorts);
+  const transport = ownTransport ?? newTransport();
+  return { id, address, members, peers, transport, newTransport, clientTransport, security, dataPorts };
 }
 
 /** @throws {InvalidArgumentError} */
@@ -94,11 +102,4 @@ export function idOf(name: string): string {
 
 export function hasPortZero(address: string): boolean {
   return /:0+(\/|$)/.test(address);
-}
-
-function listenOf(address: string): string {
-  const { hostname, port, protocol } = new URL(address);
-  const listenPort = port === '' ? (protocol === 'wss:' ? '443' : '80') : port;
-  const isBindable = hostname === 'localhost' || isIP(hostname.replace(/^\[|\]$/g, '')) !== 0;
-  return `${isBindable ? hostname : '0.0.0.0'}:${listenPort}`;
 }

@@ -52,9 +52,9 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly snapshots?: SnapshotStore;
   /**
    * Another transport, such as gRPC, together with `clientTransport`. The node starts and closes it. The manual
-   * bootstrap needs a function that makes a new one at each call. Pass `listen`, `tls` and `access` to the transport
-   * instead of `start`. Its `reload` gets the policy of `accessFile`, and each change of that file or of `tlsCert`.
-   * Default: WebSockets.
+   * bootstrap needs a function that makes a new one at each call. Pass `listen`, `tls`, `access` and `insecure` to the
+   * transport instead of `start`. Its `reload` gets the policy of `accessFile`, and each change of that file or of
+   * `tlsCert`. Default: WebSockets.
    */
   readonly transport?: Transport | (() => Transport);
   /** How this node calls nodes that listen on `transport`. Default: WebSockets. */
@@ -124,7 +124,7 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly tls?: TlsOptions;
   /**
    * Path of this node's certificate, as PEM, for `wss:` addresses. The node reads it, `tlsKey` and `tlsCa` again within
-   * seconds of a change, and its connections follow. Default: no TLS.
+   * seconds of a change, and its connections follow. Required beyond loopback. Default: no TLS.
    */
   readonly tlsCert?: string | undefined;
   /** Path of the private key of `tlsCert`, as PEM. */
@@ -133,7 +133,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly tlsCa?: string | undefined;
   /**
    * With `tlsCert`: which callers must present a certificate. `peers` means other nodes, and `everybody` clients too.
-   * With `nobody`, TLS only encrypts, and any caller can impersonate a node. Default: `peers`.
+   * With `nobody`, TLS only encrypts, and any caller can impersonate a node: beyond loopback, that needs `insecure`.
+   * Default: `peers`.
    */
   readonly tlsRequire?: TlsOptions['require'];
   /**
@@ -143,11 +144,16 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly tlsNodeName?: string | undefined;
   /**
    * Path of the file that gives tokens and certificates their roles. The node reads it again within seconds of a
-   * change. Default: every caller may do everything.
+   * change. Default: every caller may do everything, and beyond loopback needs a certificate of `tlsCa`.
    */
   readonly accessFile?: string | undefined;
   /** A fixed access policy instead of `accessFile`, such as from `parseAccessFile` of `@lolraft/transport-ws`. */
   readonly access?: AccessPolicy;
+  /**
+   * Lets the node listen or be advertised beyond loopback without TLS or credentials, in a network that something else
+   * protects. An access file still applies. Default: false.
+   */
+  readonly insecure?: boolean | undefined;
   /**
    * Token for this node's own calls, which then have its role. A member with a certificate needs none. Without TLS, an
    * access policy requires one of the role `write`, or `admin` for a sharded app and for the notices of calls that

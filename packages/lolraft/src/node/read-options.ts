@@ -112,6 +112,7 @@ const RULES: Rules = {
   tlsRequire: oneOf('peers', 'everybody', 'nobody'),
   tlsNodeName: lenient(aString, isNull),
   accessFile: aFile,
+  insecure: aBoolean,
   credential: lenient(rule('a token', isText)),
   endOnSignals: lenientBoolean,
   snapshots: lenient(aSnapshotStore, isFalsy),
@@ -184,6 +185,8 @@ function checkCombinations(options: CheckedOptions & Pick<AppOptions, 'groups'>)
   const ignored = (['listen', 'tls', 'access'] as const).find((name) => options[name] !== undefined);
   if (transport !== undefined && ignored !== undefined)
     throw new InvalidArgumentError(`${ignored} is for the default transport: give it to your own transport instead`);
+  if (transport !== undefined && options.insecure === true)
+    throw new InvalidArgumentError('insecure is for the default transport: give it to your own transport instead');
   const usesFiles = (tlsCert ?? tlsKey ?? tlsCa ?? tlsRequire ?? tlsNodeName) !== undefined;
   if (usesFiles && (tls !== undefined || tlsCert === undefined || tlsKey === undefined))
     throw new InvalidArgumentError('give either tls alone, or both tlsCert and tlsKey');

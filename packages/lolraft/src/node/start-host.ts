@@ -4,6 +4,7 @@ import {
   type AppParts,
   clusterNameService,
   type Composition,
+  hidesKeys,
   initializesItself,
   type Membership,
   Monitoring,
@@ -102,7 +103,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
     kind.group,
   );
   // A user's transport may have restrictions of its own.
-  const isRestricted = (security.access ?? options.transport) !== undefined || security.tls?.require === 'everybody';
+  const isRestricted = options.transport !== undefined || hidesKeys(network.dataPorts, http?.toString());
   const monitoring = new Monitoring({ id, statusPage, isRestricted });
   if (options.drill === true) monitoring.notes.push({ name: 'drill', kind: 'drill', problem: () => DRILL });
   let isNew = false;

@@ -3,17 +3,18 @@ import { isIP } from 'node:net';
 
 const HOST = /^(?:\[([^\]]+)\]|([^:]+))(?::\d*)?$/;
 
-/** @param address is what a socket is bound to. */
-export function isLoopback(address: string): boolean {
-  return address === '::1' || /^(::ffff:)?127\./.test(address);
+/**
+ * Whether a request was sent to a name that DNS resolves, and that is not among `ownNames`. The owner of such a name
+ * can serve a page under it, and then point it at this machine.
+ * @param ownNames In lower case.
+ */
+export function isAtForeignName({ host }: IncomingHttpHeaders, ownNames?: ReadonlySet<string>): boolean {
+  if (host === undefined) return false;
+  const [, bracketed, plain = ''] = HOST.exec(host.toLowerCase()) ?? [];
+  return plain !== 'localhost' && isIP(bracketed ?? plain) === 0 && ownNames?.has(plain) !== true;
 }
 
-/**
- * Whether a browser has sent the request to a name that DNS resolves. The owner of such a name can serve a page under
- * it, and then point it at this machine. Programs send neither of the two headers, so they may use any name.
- */
-export function isBrowserAtDnsName({ 'sec-fetch-site': fetchSite, origin, host }: IncomingHttpHeaders): boolean {
-  if ((fetchSite === undefined && origin === undefined) || host === undefined) return false;
-  const [, bracketed, plain = ''] = HOST.exec(host) ?? [];
-  return plain.toLowerCase() !== 'localhost' && isIP(bracketed ?? plain) === 0;
+/** Whether a browser has sent such a request. A program sends neither of the two headers, nor does a page's GET. */
+export function isBrowserAtDnsName(headers: IncomingHttpHeaders): boolean {
+  return (headers['sec-fetch-site'] ?? headers.origin) !== undefined && isAtForeignName(headers);
 }

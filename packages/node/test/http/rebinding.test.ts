@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { isLoopback } from '../../src/http/rebinding.js';
+import { isAtForeignName } from '../../src/http/rebinding.js';
 import { HttpServer } from '../../src/index.js';
 
 describe('DNS rebinding', () => {
@@ -17,8 +17,9 @@ describe('DNS rebinding', () => {
       for (const browser of browsers) expect(server.mayBeRebound({ ...browser, host }), host).to.equal(false);
   });
 
-  it('concerns only servers on loopback', () => {
-    expect(['127.0.0.1', '127.1.2.3', '::1', '::ffff:127.0.0.1'].filter((one) => !isLoopback(one))).to.deep.equal([]);
-    expect(['0.0.0.0', '::', '192.0.2.127', '2001:db8::1'].filter(isLoopback)).to.deep.equal([]);
+  it('cannot use a name of the node', () => {
+    const own = new Set(['n1.example']);
+    const hosts = ['n1.example', 'N1.Example:9464', 'localhost', '[::1]:1', 'x.n1.example', 'n1.example.org', ''];
+    expect(hosts.filter((host) => isAtForeignName({ host }, own))).to.deep.equal(hosts.slice(4));
   });
 });

@@ -30,12 +30,21 @@ export type ServiceHandlers = Pick<
   'onCall' | 'onStream' | 'onDuplex' | 'onRefused' | 'services' | 'roleOf'
 >;
 
+export const NEEDS_CERTIFICATE = 'this node has no access file, so a caller needs a certificate of its authority';
+
+/** Whether the other side has presented a certificate that the handshake has accepted. */
+export function isCertified(security: ConnectionCredentials['security']): boolean {
+  return security?.authorized === true && security.certificate !== undefined;
+}
+
 /** Holds the access policy for all of a node's connections, whatever their protocol. */
 export class Gate {
   /** @internal Applies with or without a policy, and whichever token the caller has. */
   revocation: ((certificate: Parameters<RevocationCheck>[0]) => string | Failure | undefined) | undefined;
   /** @internal Without it, no node counts as a member. */
   isMember: TransportHandlers['isMember'];
+  /** @internal Whether a caller needs a trusted certificate while there is no policy. */
+  needsCertificate = false;
   #nodes: NodeName;
   #policy: AccessPolicy | undefined;
   #authenticator: Authenticator | undefined;
@@ -78,7 +87,7 @@ export class Gate {
     };
   }
 
-  /** Undefined if there is no policy, so every caller has full access. */
+  /** Undefined if there is no policy, so every caller that is let in has full access. */
   get authenticator(): Authenticator | undefined {
     return this.#authenticator;
   }
@@ -115,6 +124,7 @@ export class ConnectionGuard {
   /** Admits the connection now if it needs no token. Returns the reason if it is rejected. */
   enter(): string | undefined {
     if (this.#isAdmitted) return undefined;
+    if (this.#lacksCertificate()) return undefined;
     const { authenticator } = this.#gate;
     if (authenticator !== undefined) {
       try {
@@ -125,6 +135,11 @@ export class ConnectionGuard {
       }
     }
     return this.#admit();
+  }
+
+  #lacksCertificate(): boolean {
+    const { needsCertificate, authenticator } = this.#gate;
+    return needsCertificate && authenticator === undefined && !isCertified(this.#security);
   }
 
   #admit(): string | undefined {
@@ -189,6 +204,7 @@ export class ConnectionGuard {
   }
 
   #identify(credential: string | undefined): Caller | undefined {
+    if (this.#lacksCertificate()) throw new UnauthenticatedError(NEEDS_CERTIFICATE);
     const { authenticator, version } = this.#gate;
     if (authenticator === undefined) return undefined;
     const now = Date.now();

@@ -41,7 +41,7 @@ export interface TlsOptions extends ClientTlsOptions {
   readonly key: Pem;
   /**
    * Which connections must present a certificate signed by `ca`: `peers` (optional for clients), `everybody`, or
-   * `nobody` (the network is trusted, and TLS only encrypts). Default: `peers`.
+   * `nobody` (TLS only encrypts, which beyond loopback needs `insecure`). Default: `peers`.
    */
   readonly require?: 'peers' | 'everybody' | 'nobody';
   /**

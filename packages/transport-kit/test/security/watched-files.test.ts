@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { exposureOf, WatchedFiles } from '../../src/index.js';
+import { WatchedFiles } from '../../src/index.js';
 
 describe('watched files', () => {
   let folder: string;
@@ -82,22 +82,5 @@ describe('watched files', () => {
     release();
     await Promise.all([first, second]);
     expect(reads).to.equal(2);
-  });
-});
-
-describe('exposure warnings', () => {
-  const setup = { host: '10.0.0.1', tls: true, verifies: true, policy: true };
-
-  it('are given if other machines can reach the node', () => {
-    expect(exposureOf(setup)).to.deep.equal([]);
-    expect(exposureOf({ ...setup, tls: false, verifies: false })[0]).to.match(/without TLS/);
-    expect(exposureOf({ ...setup, verifies: false })[0]).to.match(/without requiring node certificates/);
-    expect(exposureOf({ ...setup, policy: false })[0]).to.match(/without an access policy/);
-    expect(exposureOf({ host: '0.0.0.0', tls: false, verifies: false, policy: false })).to.have.length(2);
-  });
-
-  it('are not given on loopback', () => {
-    for (const host of ['127.0.0.1', '127.9.9.9', '::1', 'localhost'])
-      expect(exposureOf({ host, tls: false, verifies: false, policy: false }), host).to.deep.equal([]);
   });
 });

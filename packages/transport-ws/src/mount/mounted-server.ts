@@ -1,4 +1,4 @@
-import type { ListenerContext, TlsOptions } from '@lolraft/transport-kit';
+import { type ListenerContext, securityOf, type TlsOptions } from '@lolraft/transport-kit';
 import type { IncomingMessage } from 'node:http';
 import type { Server, Socket } from 'node:net';
 import type { UpgradeEvents, UpgradeSource } from '../upgrade-source.js';
@@ -49,18 +49,11 @@ export class MountedServer implements UpgradeSource {
     }
     this.#unmount = divertUpgrades(this.#server, (request, socket, head) => this.#onUpgrade(request, socket, head));
     if (this.#context.tls !== undefined) this.#unwatch = this.#context.watchTls?.(this.#server);
-    this.#server.on('listening', this.#warnIfExposed);
-    this.#warnIfExposed();
     this.#listenTimer = setTimeout(() => {
       if (!this.#server.listening) this.#context.onRefused('`server` does not listen: call its `listen`', 'listener');
     }, this.#context.timings.handshakeTimeout).unref();
     return 0;
   }
-
-  readonly #warnIfExposed = (): void => {
-    const bound = this.#server.address();
-    if (bound !== null && typeof bound === 'object') this.#context.warnIfExposed?.(bound.address);
-  };
 
   #onUpgrade(request: IncomingMessage, socket: Socket, head: Buffer): void {
     // Its `close` event may have passed, and then nothing would release it.
@@ -69,8 +62,14 @@ export class MountedServer implements UpgradeSource {
     this.#ends.add(ended);
     void ended.then(() => this.#ends.delete(ended));
     this.#events.onConnection(socket);
-    const refusal = socket.remotePort === undefined ? NEEDS_TCP : this.#trust?.apply(socket);
-    this.#events.onUpgrade(request, socket, head, refusal);
+    this.#events.onUpgrade(request, socket, head, this.#refusalOf(socket));
+  }
+
+  /** The server may listen beyond loopback although the transport advertises loopback, so each socket is checked. */
+  #refusalOf(socket: Socket): string | undefined {
+    const { remoteAddress } = socket;
+    if (remoteAddress === undefined) return NEEDS_TCP;
+    return this.#trust?.apply(socket) ?? this.#context.remoteProblem?.(remoteAddress, securityOf(socket));
   }
 
   reload(tls: TlsOptions): void {
@@ -83,7 +82,6 @@ export class MountedServer implements UpgradeSource {
     clearTimeout(this.#listenTimer);
     this.#unmount?.();
     this.#unwatch?.();
-    this.#server.off('listening', this.#warnIfExposed);
     await Promise.all(this.#ends);
   }
 }

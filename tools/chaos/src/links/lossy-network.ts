@@ -100,7 +100,8 @@ export class LossyNetwork implements Network {
   constructor(scheme: Scheme) {
     checkNetworkIsUnused();
     this.#scheme = scheme;
-    const tls = { ca: this.#authority.cert };
+    // The nodes have no access file, so they demand a certificate.
+    const tls = { ca: this.#authority.cert, ...this.#authority.issueFor('client', CERTIFICATE_DAYS) };
     this.transport = scheme === 'ws' ? new WsClientTransport({ tls }) : new GrpcClientTransport({ tls });
     // Without its own MAC address, a bridge changes it when it gets a port.
     execute(['ip', 'link', 'add', 'br0', 'address', '02:00:00:00:00:01', 'up', 'type', 'bridge']);

@@ -1,8 +1,8 @@
 import { REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import { type AppSecurity, connectionLimits } from '@lolraft/cli/serve';
 import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
-import { HttpServer, type HttpTls, listenAddress } from '@lolraft/node';
-import { isLoopback, namesOf, nodeNameOf, type TlsOptions } from '@lolraft/transport-kit';
+import { HttpServer, type HttpTls } from '@lolraft/node';
+import { namesOf, nodeNameOf, type TlsOptions } from '@lolraft/transport-kit';
 import { certificatesIn } from '@lolraft/transport-kit/internal';
 import type { GrpcServer } from '../grpc/server.js';
 import type { NodeMemory } from '../node-memory.js';
@@ -143,7 +143,6 @@ export class EtcdServer implements AsyncDisposable {
     const grpc = etcdGrpc(service, maxRequestBytes, onFault);
     const webSockets = new EtcdWebSockets(service, grpc.memory);
     const address = listen.replace(/^https?:\/\//, '').replace(/\/$/, '');
-    warnIfExposed(listenAddress(address).host, security);
     const metrics = new EtcdMetrics(host, group, quotaUse);
     const routes = [
       ...gatewayRoutes(service, maxRequestBytes),
@@ -202,12 +201,4 @@ function warnIfNotNodeCertificate({ id, clusterId }: RaftHost, security: AppSecu
     `tlsCert is not for ${name}, so other nodes refuse it. If it is etcd's, pass it as --cert-file and --key-file, ` +
       `and run "raftctl cert create-node ${id}" for --tls-cert. Or set --tls-node-name to the pattern of its name`,
   );
-}
-
-function warnIfExposed(host: string, security: AppSecurity): void {
-  if (isLoopback(host)) return;
-  const where = `etcd's API listens on ${host}, beyond this machine,`;
-  if (security.tls === undefined) security.warn(`${where} without TLS: others on the network may read what is sent`);
-  if (!security.hasPolicy())
-    security.warn(`${where} without an access policy: anyone who reaches the port has full access`);
 }

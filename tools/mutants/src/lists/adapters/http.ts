@@ -51,8 +51,8 @@ export const HTTP: readonly Mutant[] = [
     'a-rebound-page-is-taken-for-a-program',
     'HTTP: a web page changes nothing by DNS rebinding',
     'rebinding',
-    '(fetchSite === undefined && origin === undefined) ||',
-    'fetchSite === undefined || origin === undefined ||',
+    "(headers['sec-fetch-site'] ?? headers.origin) !== undefined",
+    "headers['sec-fetch-site'] !== undefined",
   ),
   kit(
     'large-unauthenticated-bodies-are-read',

@@ -1,0 +1,138 @@
+// The rule for ports, on processes of kvs and lock. No port is opened to the network.
+import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { type IncomingMessage, request } from 'node:http';
+import { request as requestTls } from 'node:https';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { Authority, type Certificate } from '@lolraft/raft-testkit/certificates';
+import { DISGUISED_LOOPBACK, freePort, ProcessCluster, until } from '@lolraft/tool-process-kit';
+import { createToken } from '@lolraft/transport-ws';
+import { expect } from 'chai';
+import { afterEach, describe, it } from 'mocha';
+
+type App = 'kvs' | 'lock';
+
+const programOf = (name: string): string =>
+  fileURLToPath(new URL(`../../../../apps/${name}/bin/${name}.cjs`, import.meta.url));
+const READS = { kvs: '/v1/keys', lock: '/v1/namespaces/default/locks' };
+
+describe('the ports of kvs and lock', () => {
+  const authority = new Authority('authority');
+  const { token, record } = createToken('ops', 'admin', Infinity);
+  let cluster: ProcessCluster;
+  afterEach(() => cluster[Symbol.asyncDispose]());
+
+  async function prepare(scheme: 'ws' | 'wss') {
+    cluster = await new ProcessCluster({ scheme }).add('n1');
+    const { cert, key } = authority.issue('n1');
+    const ca = ['--tls-ca', cluster.file('ca.pem', authority.cert)];
+    const pair = ['--tls-cert', cluster.file('n1.pem', cert), '--tls-key', cluster.file('n1.key', key)];
+    const access = ['--access-file', cluster.file('access', `token ops admin never sha256:${record.hash}`)];
+    const node = cluster.node('n1');
+    const http = ['--http-listen', `${DISGUISED_LOOPBACK}:${node.httpPort}`];
+    return { ...node, ca, pair, tls: [...ca, ...pair], access, http };
+  }
+
+  const commandOf = (app: App, flags: readonly string[]) =>
+    cluster.serveCommand(programOf(app), 'n1', '--bootstrap', 'auto', ...flags);
+
+  async function start(app: App, ...flags: readonly string[]): Promise<void> {
+    await cluster.start('n1', commandOf(app, flags));
+    await until(() => cluster.log('n1').includes('"role":"leader"'), 'the node leads');
+  }
+
+  /** The message of a start that must be refused as a wrong setting, before it has made its directory. */
+  function refusal(app: App, ...flags: readonly string[]): string {
+    const [program, ...words] = commandOf(app, flags);
+    const { status, stderr } = spawnSync(program, words, { encoding: 'utf8', timeout: 60_000 });
+    expect([status, existsSync(cluster.node('n1').dataDir)], stderr).to.deep.equal([2, false]);
+    expect(stderr).to.include('--insecure');
+    return stderr;
+  }
+
+  async function statusOf(
+    url: string,
+    { body, ...options }: Partial<Certificate> & { headers?: Record<string, string>; body?: string } = {},
+  ): Promise<number | undefined> {
+    const method = body === undefined ? 'GET' : 'POST';
+    const send = url.startsWith('https:') ? requestTls : request;
+    const sent = send(url, { ...options, method, ca: authority.cert, servername: '', agent: false }).end(body);
+    const [response] = (await once(sent, 'response')) as [IncomingMessage];
+    await text(response);
+    return response.statusCode;
+  }
+
+  it('prevent a start if one of them would be open to strangers', async () => {
+    const { port, pair, tls, access, http } = await prepare('wss');
+    const listen = ['--listen', `${DISGUISED_LOOPBACK}:${port}`];
+    const etcd = ['--etcd-listen', `${DISGUISED_LOOPBACK}:0`];
+    const ownCertificate = ['--cert-file', pair[1]!, '--key-file', pair[3]!];
+    expect(refusal('kvs', ...listen)).to.include("the node's port");
+    expect(refusal('kvs', ...listen, ...access, '--check-config')).to.include('plain text');
+    expect(refusal('kvs', ...listen, ...pair)).to.include('--access-file or --tls-ca');
+    expect(refusal('lock', '--advertise', 'ws://n1.example:7001')).to.include('(n1.example)');
+    expect(refusal('kvs', ...tls, ...access, ...http, '--http-api')).to.include('Set --http-tls server');
+    expect(refusal('lock', ...http, '--http-members', 'n1=http://127.0.0.1:1')).to.include('the JSON API');
+    expect(refusal('lock', '--http-listen', '0', '--http-members', 'n1=http://n1.example')).to.include('the JSON API');
+    expect(refusal('kvs', ...etcd)).to.include("etcd's port");
+    expect(refusal('kvs', '--etcd-listen', '0', '--etcd-members', 'n1=http://n1.example')).to.include("etcd's port");
+    expect(refusal('kvs', ...tls, ...etcd, ...ownCertificate)).to.include('--trusted-ca-file');
+  });
+
+  it('demand a certificate if there is no access file, except for probes', async () => {
+    const { port, address, httpPort, ca, tls, http } = await prepare('wss');
+    const etcd = await freePort();
+    const ports = ['--listen', `${DISGUISED_LOOPBACK}:${port}`, '--etcd-listen', `${DISGUISED_LOOPBACK}:${etcd}`];
+    await start('kvs', ...tls, ...ports, ...http, '--http-tls', 'server', '--http-api');
+    const statuses = (caller?: Certificate): Promise<unknown[]> =>
+      Promise.all([
+        statusOf(`https://127.0.0.1:${httpPort}${READS.kvs}`, caller),
+        statusOf(`https://127.0.0.1:${etcd}/v3/kv/range`, { ...caller, body: '{"key":"YQ=="}' }),
+        statusOf(`https://127.0.0.1:${httpPort}/livez`, caller),
+        statusOf(`https://127.0.0.1:${etcd}/metrics`, caller),
+      ]);
+    expect(await statuses()).to.deep.equal([401, 401, 200, 200]);
+    expect(await statuses(new Authority('other').issueFor('orders'))).to.deep.equal([401, 401, 200, 200]);
+    expect(await statuses(authority.issueFor('orders'))).to.deep.equal([200, 200, 200, 200]);
+    const put = (flags: readonly string[]) =>
+      spawnSync(process.execPath, [programOf('kvs'), 'put', 'a', '1', '--endpoints', address, ...flags]);
+    expect(String(put(ca).stderr)).to.include('needs a certificate');
+    expect(put(tls).status).to.equal(0);
+  });
+
+  it('leave lock only its probes and metrics if tokens would come in plain text', async () => {
+    const { httpPort, tls, access, http } = await prepare('wss');
+    const headers = { authorization: `Bearer ${token}` };
+    await start('lock', ...tls, ...access, ...http);
+    const statuses = [READS.lock, '/livez', '/metrics'].map((path) =>
+      statusOf(`http://127.0.0.1:${httpPort}${path}`, { headers }),
+    );
+    expect(await Promise.all(statuses)).to.deep.equal([404, 200, 200]);
+    expect(cluster.log('n1')).to.include('the JSON API is not served');
+  });
+
+  it('keep the access file with insecure, and then accept any name', async () => {
+    const { httpPort, access, http } = await prepare('ws');
+    await start('lock', ...access, ...http, '--insecure');
+    const url = `http://127.0.0.1:${httpPort}${READS.lock}`;
+    expect(await statusOf(url)).to.equal(401);
+    expect(await statusOf(url, { headers: { authorization: `Bearer ${token}`, host: 'any.example' } })).to.equal(200);
+  });
+
+  for (const [app, flags] of [
+    ['kvs', ['--http-api']],
+    ['lock', []],
+  ] as const)
+    it(`let the open JSON API of ${app} be read only at the node's own names`, async () => {
+      const { httpPort, http } = await prepare('ws');
+      const names = ['--http-names', 'Service.example', '--http-members', 'n1=http://n1.example:1'];
+      await start(app, ...http, ...flags, ...names, '--insecure');
+      const at = (host: string, path = READS[app]) =>
+        statusOf(`http://127.0.0.1:${httpPort}${path}`, { headers: { host } });
+      for (const host of ['127.0.0.1:1', 'localhost', 'service.example:80', 'n1.example'])
+        expect(await at(host), host).to.equal(200);
+      expect([await at('page.example'), await at('page.example', '/livez')]).to.deep.equal([403, 200]);
+    });
+});
