@@ -34,6 +34,8 @@ x-settings: &settings
   KVS_BOOTSTRAP: manual # An empty volume never creates a cluster.
   KVS_MEMBERS: n1=ws://n1:7001,n2=ws://n2:7001,n3=ws://n3:7001
   KVS_LISTEN: 0.0.0.0:7001
+  # No TLS and no tokens: whatever reaches a node may do everything. So publish ports only on 127.0.0.1.
+  KVS_INSECURE: "true"
   # Only a cluster that was bootstrapped automatically needs it, to go back to an older build.
   KVS_CLUSTER_TOKEN: ${KVS_CLUSTER_TOKEN:-compose}
 

@@ -36,6 +36,8 @@ x-settings: &settings
   LOCK_MEMBERS: n1=ws://n1:7001,n2=ws://n2:7001,n3=ws://n3:7001
   LOCK_HTTP_MEMBERS: n1=http://n1:9464,n2=http://n2:9464,n3=http://n3:9464
   LOCK_LISTEN: 0.0.0.0:7001
+  # No TLS and no tokens: whatever reaches a node may do everything. So publish ports only on 127.0.0.1.
+  LOCK_INSECURE: "true"
   # Only a cluster that was bootstrapped automatically needs it, to go back to an older build.
   LOCK_CLUSTER_TOKEN: ${LOCK_CLUSTER_TOKEN:-compose}
   # Of the client commands.

@@ -7,6 +7,7 @@ kind: Kustomization
 resources:
   - config.yaml
   - services.yaml
+  - network.yaml
   - disruption.yaml
   - statefulset.yaml
 images:

@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { freePorts } from '@lolraft/tool-process-kit';
+import { DISGUISED_LOOPBACK, freePorts } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { root } from '../../src/workspace.js';
@@ -55,7 +55,8 @@ describe('the deployment bundle', function () {
         [app.variable('BOOTSTRAP')]: 'manual',
         [app.variable('ID')]: 'n1',
         [app.variable('MEMBERS')]: `n1=ws://127.0.0.1:${port}`,
-        [app.variable('LISTEN')]: `0.0.0.0:${port}`,
+        [app.variable('LISTEN')]: `${DISGUISED_LOOPBACK}:${port}`,
+        [app.variable('INSECURE')]: 'true',
         [app.variable('DATA_DIR')]: path.join(folder, app.name),
         [app.variable('HTTP_LISTEN')]: `127.0.0.1:${http}`,
       };

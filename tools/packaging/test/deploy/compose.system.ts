@@ -10,6 +10,7 @@ import { APPS } from './support/apps.js';
 interface Service {
   readonly environment: Readonly<Record<string, string>>;
   readonly build?: { readonly context: string; readonly dockerfile: string };
+  readonly ports: readonly string[];
   readonly volumes?: readonly string[];
   readonly depends_on?: Readonly<Record<string, unknown>>;
   readonly healthcheck?: { readonly test: readonly string[] };
@@ -69,6 +70,15 @@ for (const app of APPS)
         // Lock service only: the URLs to which a node redirects HTTP clients.
         for (const [member, url] of settings.httpMembers ?? []) expect(url).to.equal(`http://${member}:9464`);
         if (name === 'lock') expect(settings.httpMembers).to.have.all.keys(...nodes.map(([node]) => node));
+      }
+    });
+
+    it('starts only because it sets insecure, and publishes its ports only on loopback', () => {
+      for (const [, { environment, ports }] of nodes) {
+        const variables = { ...environment, [app.variable('HTTP_LISTEN')]: '0.0.0.0:9464' };
+        expect(app.checkConfig(variables)).to.equal(0);
+        expect(app.checkConfig({ ...variables, [app.variable('INSECURE')]: 'false' })).to.equal(2);
+        for (const port of ports) expect(port).to.match(/^127\.0\.0\.1:/);
       }
     });
 

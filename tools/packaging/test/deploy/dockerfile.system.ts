@@ -66,6 +66,10 @@ for (const app of APPS)
       expect(all('ENTRYPOINT')[0]?.getArgumentsContent()).to.equal(`["${name}"]`);
     });
 
+    it('leaves insecure to the user of the image', () => {
+      expect(text).to.not.match(/insecure/i);
+    });
+
     it('builds with docker, if that is installed', function () {
       this.timeout(600_000);
       const { status } = spawnSync('docker', ['info'], { stdio: 'ignore', timeout: 10_000 });

@@ -94,12 +94,14 @@ for (const app of APPS)
       const hook = `raftctl can-stop $${app.variable('ID')} --wait --timeout 60s`;
       expect(container.lifecycle.preStop.exec.command).to.deep.equal(['sh', '-c', hook]);
       for (const pod of pods) {
-        const { bootstrap, members, drainDelay, shutdownTimeout, advertise, httpMembers } = app.settings({
+        const variables = {
           ...data,
           ...(Object.fromEntries(own) as Record<string, string>),
           [app.variable('ID')]: pod,
           [app.variable('DATA_DIR')]: '/data',
-        });
+        };
+        expect(app.checkConfig(variables)).to.equal(0);
+        const { bootstrap, members, drainDelay, shutdownTimeout, advertise, httpMembers } = app.settings(variables);
         expect(bootstrap).to.equal('manual');
         expect(members.map(({ id }) => id)).to.deep.equal(pods);
         expect(members.map(({ address }) => address)).to.deep.equal(
@@ -133,6 +135,15 @@ for (const app of APPS)
         });
         expect(Number(stdout) / limit).to.be.within(0.7, 0.8);
       });
+
+    it('admit only the nodes and labelled clients, because the nodes are insecure', () => {
+      const from = [spec.selector, { matchLabels: { [`${ours}-client`]: 'true' } }];
+      expect(find('NetworkPolicy', ours)['spec']).to.deep.equal({
+        podSelector: spec.selector,
+        policyTypes: ['Ingress'],
+        ingress: [{ from: from.map((podSelector) => ({ podSelector })) }],
+      });
+    });
 
     it('run on any processor', () => {
       expect(spec.template.spec.nodeSelector).to.equal(undefined);

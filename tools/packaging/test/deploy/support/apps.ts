@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { KVS } from '@lolraft/kvs';
@@ -21,6 +22,8 @@ export interface Deployed {
    * @throws on an invalid value, or an unknown variable with the app's prefix.
    */
   settings(environment: Readonly<Record<string, string>>): Settings & Partial<LockSettings>;
+  /** Runs `serve --check-config` with these variables, which checks the ports too. @returns its exit code. */
+  checkConfig(environment: Readonly<Record<string, string>>): number | null;
 }
 
 /** Settings that only the client commands use. */
@@ -46,6 +49,10 @@ function deployed<App extends object>(app: NodeApp<App>, { systemName }: Pick<De
         raw[key] = value;
       }
       return checkSettings(app, raw);
+    },
+    checkConfig(env) {
+      const program = path.join(root, 'apps', name, 'bin', `${name}.cjs`);
+      return spawnSync(process.execPath, [program, 'serve', '--check-config'], { env }).status;
     },
   };
 }
