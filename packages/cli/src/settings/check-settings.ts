@@ -29,6 +29,7 @@ import {
   text,
   integer,
 } from './raw-settings.js';
+import { dataPortsOf, type ServedPort } from '../serve/data-ports.js';
 import type { NodeApp } from '../serve/node-app.js';
 import { settingsOf } from './setting-list.js';
 import { HTTP_TLS, type Settings } from './settings.js';
@@ -89,6 +90,13 @@ function groupsOf(raw: RawSettings, directory: string | undefined): string[] {
   return names.map((name) => groupId(name));
 }
 
+function httpNamesOf({ httpNames }: RawSettings): string[] | undefined {
+  if (httpNames === undefined) return undefined;
+  const names = listOf(httpNames);
+  if (names?.every((name) => /^[\w.-]+$/.test(name)) === true) return names;
+  return fail('httpNames', 'a list of host names without ports, like lock,lock.example', httpNames);
+}
+
 /**
  * Validates the merged flags, environment and file, and fills in the defaults.
  * @throws {InvalidArgumentError} that names the setting and what it must be.
@@ -122,13 +130,6 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     throw new InvalidArgumentError(
       'clusterId does not go with join: its members say which cluster it is. Remove one of the two',
     );
-  const joins = cluster !== undefined || join !== undefined;
-  const bootstrap = choice(raw, 'bootstrap', defaultBootstrap(members, [listen]), ['auto', 'manual']);
-  const initial = choice(raw, 'initial', joins || bootstrap === 'manual' ? 'existing' : 'new', ['new', 'existing']);
-  if (cluster !== undefined && initial === 'new' && bootstrap === 'auto')
-    throw new InvalidArgumentError(
-      'clusterId is for nodes that join: a new cluster gets its id from name, token and members',
-    );
   const dataDir = pathOf(raw, 'dataDir') ?? `data/${id}`;
   const storage =
     raw['storage'] === undefined ? undefined : choice(raw, 'storage', 'memory', [...STORAGE_NAMES, 'memory']);
@@ -141,8 +142,6 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     throw new InvalidArgumentError('restore needs exactly one group: a file holds the state of one');
   if (restore !== undefined && location.type === 'none')
     throw new InvalidArgumentError('restore needs a snapshot location');
-  if (restore === undefined && raw['restoreIndex'] !== undefined && bootstrap !== 'manual')
-    throw new InvalidArgumentError('restoreIndex needs restore: other clusters begin with the first index');
   const httpListen = text(raw, 'httpListen');
   if (httpListen !== undefined) listenAddress(httpListen);
   const httpTls = choice(raw, 'httpTls', 'off', HTTP_TLS);
@@ -151,7 +150,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
   const statusPage = choice(raw, 'statusPage', 'false', ['true', 'false']) === 'true';
   if (statusPage && httpListen === undefined)
     throw new InvalidArgumentError('statusPage needs httpListen, which says where to serve it');
-  return {
+  const settings: Settings & Own = {
     ...appSettings,
     id,
     dataDir,
@@ -163,8 +162,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     clusterName: exactText(raw, 'clusterName') ?? app.name,
     clusterToken: raw['clusterToken'] === '' ? '' : (exactText(raw, 'clusterToken') ?? ''),
     clusterId: cluster === undefined ? undefined : clusterId(cluster),
-    initial,
-    bootstrap,
+    initial: 'existing',
     ...(raw['autoRenew'] !== undefined && {
       autoRenew: choice(raw, 'autoRenew', 'true', ['true', 'false']) === 'true',
     }),
@@ -179,6 +177,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     tlsNodeName: text(raw, 'tlsNodeName'),
     tlsRequire: choice(raw, 'tlsRequire', 'peers', ['peers', 'everybody']),
     accessFile: pathOf(raw, 'accessFile'),
+    insecure: choice(raw, 'insecure', 'false', ['true', 'false']) === 'true',
     snapshots,
     snapshotEntries: integer(raw, 'snapshotEntries', DEFAULT_COMPACTION.entries, Number.MAX_SAFE_INTEGER),
     snapshotBytes: integer(raw, 'snapshotBytes', DEFAULT_COMPACTION.bytes, Number.MAX_SAFE_INTEGER),
@@ -194,10 +193,31 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     forward: choice(raw, 'forward', 'false', ['true', 'false']) === 'true',
     httpListen,
     httpTls,
+    httpNames: httpNamesOf(raw),
     statusPage,
     drainDelay: duration(raw, 'drainDelay', 0, 600_000, 0),
     drainTimeout: duration(raw, 'drainTimeout', DEFAULT_DRAIN_TIMEOUT, 600_000, 0),
     shutdownTimeout: duration(raw, 'shutdownTimeout', DEFAULT_SHUTDOWN_TIMEOUT, 3_600_000),
     logLevel: choice(raw, 'logLevel', 'info', LOG_LEVELS),
   };
+  return { ...settings, ...bootstrapSettings(raw, settings, dataPortsOf(app, settings)) };
+}
+
+/** The default of `bootstrap` depends on the node's ports, and that of `initial` on `bootstrap`. */
+function bootstrapSettings(
+  raw: RawSettings,
+  { members, join, clusterId: cluster, restore, restoreIndex }: Settings,
+  ports: readonly ServedPort[],
+): Pick<Settings, 'bootstrap' | 'initial'> {
+  const addresses = join ?? members.map((member) => member.address);
+  const bootstrap = choice(raw, 'bootstrap', defaultBootstrap(addresses, ports), ['auto', 'manual']);
+  const joins = cluster !== undefined || join !== undefined;
+  const initial = choice(raw, 'initial', joins || bootstrap === 'manual' ? 'existing' : 'new', ['new', 'existing']);
+  if (cluster !== undefined && initial === 'new' && bootstrap === 'auto')
+    throw new InvalidArgumentError(
+      'clusterId is for nodes that join: a new cluster gets its id from name, token and members',
+    );
+  if (restore === undefined && restoreIndex !== undefined && bootstrap !== 'manual')
+    throw new InvalidArgumentError('restoreIndex needs restore: other clusters begin with the first index');
+  return { bootstrap, initial };
 }

@@ -8,20 +8,8 @@ import type { Stores } from './stores.js';
 /** Milliseconds for which a node that joins shards waits for a host to respond. */
 const JOIN_TIMEOUT = 60_000;
 
-export function bootstrapOf({ bootstrap, members, address, listen }: CheckedOptions): 'auto' | 'manual' {
-  const all = [...Object.values(members), ...(address === undefined ? [] : [address])];
-  return (
-    bootstrap ??
-    defaultBootstrap(
-      all.map((each) => ({ id: '', address: each })),
-      listen === undefined ? [] : [listen],
-    )
-  );
-}
-
-/** Whether an empty node waits for its cluster. */
-export function isManual(options: CheckedOptions): boolean {
-  return bootstrapOf(options) === 'manual' || initializesItself(options.backup, options.restore);
+export function bootstrapOf(options: CheckedOptions, { address, peers, dataPorts }: Network): 'auto' | 'manual' {
+  return options.bootstrap ?? defaultBootstrap([address, ...peers], dataPorts);
 }
 
 /** What the options of `start` say about the cluster. @param group The group that all initial members run. */
@@ -31,13 +19,14 @@ export function clusterRule(options: CheckedOptions, network: Network, stores: S
   const hasShards = group === DIRECTORY;
   // The addresses tell apart two clusters with one name, such as a test's and the real one.
   const addresses = JSON.stringify(members.map(({ address }) => address).sort());
+  const isManual = bootstrapOf(options, network) === 'manual' || initializesItself(options.backup, options.restore);
   const isDevelopment = 'dev' in options && options.dev === true;
   return {
     id,
     name,
     members,
     clusterId,
-    bootstrap: clusterId !== undefined ? 'never' : isManual(options) ? 'manual' : join ? 'never' : 'auto',
+    bootstrap: clusterId !== undefined ? 'never' : isManual ? 'manual' : join ? 'never' : 'auto',
     // A node with shards must not take part in the cluster of the same app without them.
     derivedFrom: { name, token: hasShards ? `${addresses} shards` : addresses },
     needsPeerToJoin: hasShards,

@@ -3,6 +3,7 @@ import { type Health, isPassed } from '@lolraft/node';
 import {
   type AppParts,
   type Composition,
+  hidesKeys,
   initializesItself,
   type Membership,
   Monitoring,
@@ -11,7 +12,7 @@ import {
   type RunOptions,
   textLog,
 } from '@lolraft/node/internal';
-import type { MaybePromise, RaftHost, RestoreSource } from '@lolraft/raft-core';
+import { InvalidArgumentError, type MaybePromise, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
 import { classifyStore } from '@lolraft/raft-core/internal';
 import { bootstrapOf, clusterRule } from './cluster-rule.js';
 import { type Network, networkOf } from './network.js';
@@ -92,17 +93,18 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
   const { id, transport, clientTransport: clients, security } = network;
   const stores = await openStores(options, id).catch(throwWithAdvice);
   const { storage, snapshots } = stores;
+  const cluster = clusterRule(options, network, stores, kind.group);
   // A user's transport may have restrictions of its own.
-  const isRestricted = (security.access ?? options.transport) !== undefined || security.tls?.require === 'everybody';
+  const isRestricted = options.transport !== undefined || hidesKeys(network.dataPorts, http?.toString());
   const monitoring = new Monitoring({ id, statusPage, isRestricted });
   if (options.drill === true) monitoring.notes.push({ name: 'drill', kind: 'drill', problem: () => DRILL });
   const run = async (signal: AbortSignal): Promise<RunningNode> => {
     if (http !== undefined) await monitoring.listen({ listen: String(http) }, log);
     return await runNode({
       id,
-      cluster: clusterRule(options, network, stores, kind.group),
+      cluster,
       appName: kind.appName,
-      isAutomatic: bootstrapOf(options) === 'auto',
+      isAutomatic: bootstrapOf(options, network) === 'auto',
       autoRenew: options.autoRenew,
       groups: [kind.group],
       storage,
@@ -124,9 +126,16 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
           checkShards(stored, kind.group, stores.name, source !== undefined);
           if (source === undefined || options.join === true) return undefined;
           const store = classifyStore(stored);
-          if (store.kind === 'empty' && !store.hasJoinedShards) return await kind.openBackup(await fetch(source));
-          checkRestoredBefore(stored, stores.name, options);
-          return undefined;
+          if (store.kind !== 'empty' || store.hasJoinedShards) {
+            checkRestoredBefore(stored, stores.name, options);
+            return undefined;
+          }
+          // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
+          if (kind.group === DIRECTORY && cluster.bootstrap === 'auto' && cluster.members.length === 1)
+            throw new InvalidArgumentError(
+              `to restore shards on one member, set bootstrap: 'manual' and run "raftctl init"`,
+            );
+          return await kind.openBackup(await fetch(source));
         },
       },
       archive: options.drill === true && !initializesItself(options.backup, source) ? undefined : options.backup,

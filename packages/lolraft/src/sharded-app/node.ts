@@ -13,7 +13,6 @@ import { appMetrics } from '../declared-app/metrics.js';
 import { type DeclaredNode, loaded } from '../declared-app/node.js';
 import { appNotes } from '../declared-app/notes.js';
 import { snapshotsOnClose } from '../node/last-snapshot.js';
-import { isManual } from '../node/cluster-rule.js';
 import { hasPortZero } from '../node/network.js';
 import { ownClientOptions } from '../node/node-client.js';
 import { type CheckedOptions, type NodeOptions } from '../node/options.js';
@@ -151,11 +150,6 @@ function kindOf(app: DeclaredApp, parts: NodeParts, services: Mounting<RaftHost>
       const converted = parts.convertBackup(saved, warn);
       // Nothing is stored yet, so a backup that the app refuses leaves the folder usable.
       backupVersion = await parts.versionOfBackup(converted);
-      // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
-      if (!isManual(options) && Object.keys(options.members).length === 1)
-        throw new InvalidArgumentError(
-          `to restore shards on one member, set bootstrap: 'manual' and run "raftctl init"`,
-        );
       return converted;
     },
     compose(membership, converted, { clientTransport: clients, security: { tls } }) {

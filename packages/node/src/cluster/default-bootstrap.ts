@@ -1,10 +1,11 @@
-import type { MemberOption } from '@lolraft/raft-core';
-import { isLoopback, parseListen } from '@lolraft/transport-kit';
+import { isLoopback } from '@lolraft/transport-kit';
+import { type DataPort, hostOf } from '@lolraft/transport-kit/internal';
 
-export function defaultBootstrap(members: readonly MemberOption[], listens: readonly string[]): 'auto' | 'manual' {
-  const hosts = [
-    ...members.map(({ address }) => URL.parse(address)?.hostname.replace(/^\[|\]$/g, '') ?? ''),
-    ...listens.map((each) => parseListen(each).host),
-  ];
-  return hosts.every(isLoopback) ? 'auto' : 'manual';
+/**
+ * A cluster that only this machine can reach begins by itself, as an empty folder gives an empty database. On a
+ * network, all disks may look empty while the data is elsewhere, so only `raftctl init` begins a cluster there.
+ * @param addresses Those of all members.
+ */
+export function defaultBootstrap(addresses: readonly string[], ports: readonly DataPort[]): 'auto' | 'manual' {
+  return [...addresses.map(hostOf), ...ports.flatMap(({ hosts }) => hosts)].every(isLoopback) ? 'auto' : 'manual';
 }
