@@ -50,7 +50,7 @@ describe('the log', () => {
     for (const isBlank of [true, false]) {
       const events = new Events<HostEvents>();
       const groups = new Map([[group, { failure: error, isBlank }]]);
-      logNode({ events, groups } as unknown as RaftHost, groupId('directory'), true, log);
+      logNode({ events, groups } as unknown as RaftHost, 'directory' as typeof group, true, log);
       events.emit('stopped', { group, error });
     }
     expect(lines().map(({ level }) => level)).to.deep.equal(['warn', 'fatal']);
