@@ -1,11 +1,10 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { requestInit } from '@lolraft/raft-core/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { type AppNode, defineApp, type NodeOptions, start, WsClientTransport, WsTransport } from '../src/index.js';
-import { failure, freeMembers, testNodes } from './support/cluster.js';
+import { failure, freeMembers, init, testNodes } from './support/cluster.js';
 
 class Counter {
   state = { count: 0 };
@@ -15,16 +14,6 @@ class Counter {
 }
 
 type Members = Record<string, string>;
-
-/** What `raftctl init` sends. */
-async function init(address = ''): Promise<string> {
-  const connection = await new WsClientTransport().connect(address, {});
-  try {
-    return await requestInit(connection, {});
-  } finally {
-    await connection.close();
-  }
-}
 
 describe('the manual bootstrap', function () {
   this.timeout(300_000);

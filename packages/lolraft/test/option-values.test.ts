@@ -43,6 +43,14 @@ describe('the values of options', function () {
   it('are checked by start before it creates a file', async () => {
     for (const [options, message] of [
       [{ folder: 7 }, 'folder must be a string'],
+      [{ join: 'false' }, 'join must be true or false'],
+      [{ join: 'true' }, 'join must be true or false'],
+      [{ endOnSignals: 0 }, 'endOnSignals must be true or false'],
+      [{ credential: '' }, 'credential must be a token'],
+      [{ tls: true }, 'tls must be an object'],
+      [{ limits: 5 }, 'limits must be an object'],
+      [{ log: 'debug' }, 'log must be a function'],
+      [{ backup: { to: '/b', retention: false } }, 'backup.retention must be'],
       [{ autoRenew: 'yes' }, 'autoRenew must be true or false'],
       [{ snapshots: './snapshots' }, 'snapshots must be a snapshot store'],
       [{ storage: Promise.resolve() }, 'await it'],
@@ -72,25 +80,13 @@ describe('the values of options', function () {
     }
   });
 
-  it('only cause a warning if a released version runs with them', async () => {
-    const odd: object = {
-      join: 'False',
-      endOnSignals: 0,
-      snapshots: false,
-      address: null,
-      limits: null,
-      sqlite: false,
-      tls: false,
-    };
-    await using node = await start({ ...base(), ...odd });
-    expect(await node.commands.add()).to.equal(1);
-    expect(lines.map((line) => line.split(' ')[0])).to.include.members(Object.keys(odd));
-  });
-
-  it("bootstrap no cluster with join: 'true'", async () => {
-    await using node = await start({ ...base(), ...({ join: 'true' } as object) });
-    expect(lines[0]).to.include('counts as true');
-    expect(node.raft.status()).to.include({ leader: undefined, term: 0 });
+  it('count as not set if they are null or false', async () => {
+    const names = ['join', 'snapshots', 'address', 'limits', 'sqlite', 'tls', 'credential', 'backup', 'bootstrap'];
+    for (const [i, value] of [null, false].entries()) {
+      await using node = await start({ ...base(), ...Object.fromEntries(names.map((name) => [name, value])) });
+      expect(await node.commands.add()).to.equal(i + 1);
+    }
+    expect(lines).to.deep.equal([]);
   });
 
   it('warn of an archive with a relative path, and keep one whose name has a colon', async function () {

@@ -16,9 +16,7 @@ describe('pino as the option log', () => {
     ]);
   });
 
-  it('is ignored with a warning if it was not called', () => {
-    const lines: string[] = [];
-    readLog(pino, (line) => lines.push(line))('first');
-    expect(lines.join()).to.match(/^log must be .*pino\(\).*,first$/);
+  it('is refused if it was not called', () => {
+    expect(() => readLog(pino, () => undefined)).to.throw(/^log must be .*pino\(\)/);
   });
 });

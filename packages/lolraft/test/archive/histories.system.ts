@@ -4,6 +4,7 @@ import { listHistories } from '@lolraft/node/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { failure, init } from '../support/cluster.js';
 import { ArchivedCluster, type Notes, problemOf, reports } from './support.js';
 
 /** Another cluster of one node, with the same archive. */
@@ -87,24 +88,49 @@ describe('an empty node with an archive', function () {
 
   it('joins its cluster if the other members start later', async () => {
     await using cluster = await new ArchivedCluster().useMembers('n1', 'n2', 'n3');
-    const [first] = await Promise.all([cluster.start('n1'), cluster.start('n2')]);
+    const [first] = await Promise.all([cluster.start('n1'), cluster.start('n2'), cluster.start('n3')]);
     await write(cluster, first, 'a');
-    await Promise.all([cluster.stop('n1'), cluster.stop('n2')]);
+    await Promise.all([cluster.stop('n1'), cluster.stop('n2'), cluster.stop('n3')]);
+    rmSync(cluster.path('n3'), { recursive: true });
     const late = cluster.start('n3');
-    await until(() => cluster.hasLogged('waits for a member'), 'the wait');
+    await until(() => cluster.hasLogged('no empty cluster is created'), 'the wait');
     await Promise.all([cluster.start('n1'), cluster.start('n2')]);
     const node = await late;
     await until(() => node.health().ready, 'it has caught up');
     expect(await node.queries.all()).to.have.length(1);
   });
 
-  it('starts with a warning if that cannot be read, but waits with restoreIfEmpty', async () => {
-    await using cluster = new ArchivedCluster();
+  it('waits while that cannot be read, says so once, and begins when it can', async () => {
+    await using cluster = await new ArchivedCluster().useMembers('n1');
     await cluster.waits('mount it', { backup: { ...cluster.backup, restoreIfEmpty: true } });
     mkdirSync(cluster.archive.location);
-    cluster.archive.refuses = () => true;
+    let refused = 0;
+    cluster.archive.refuses = () => ++refused > 0;
     await cluster.waits('list is denied', { backup: { ...cluster.backup, restoreIfEmpty: true } });
-    expect(await (await cluster.start()).queries.all()).to.deep.equal([]);
-    expect(cluster.output).to.include('starts without knowing');
+    refused = 0;
+    const started = cluster.start();
+    await until(() => refused >= 3, 'the node has tried again');
+    expect(cluster.nodes.size).to.equal(0);
+    expect(cluster.lines).to.have.length(1).and.match(/list is denied/);
+    cluster.archive.refuses = undefined;
+    expect(await (await started).queries.all()).to.deep.equal([]);
+  });
+
+  it('lets init skip the archive of any member only while that cannot be read', async () => {
+    await using cluster = await new ArchivedCluster().useMembers('n1', 'n2');
+    const [first] = await Promise.all([cluster.start('n1'), cluster.start('n2')]);
+    await write(cluster, first, 'a');
+    await cluster.loseDisks();
+    cluster.lines = [];
+    const bootstrap = 'manual';
+    const started = Promise.all([cluster.start('n1', { bootstrap, backup: undefined }), cluster.start('n2', { bootstrap })]);
+    await until(() => cluster.lines.length >= 2, 'both wait');
+    const address = cluster.members['n1'];
+    const skip = { skipsUnreadableArchive: true };
+    expect((await failure(init(address, skip))).message).to.match(/at n2, .* has a backup of this cluster/);
+    cluster.archive.refuses = () => true;
+    expect((await failure(init(address))).message).to.match(/at n2, .* cannot be read: list is denied/);
+    await init(address, skip);
+    expect(await (await started)[0].queries.all()).to.deep.equal([]);
   });
 });

@@ -1,11 +1,22 @@
+import { type InitRequest, requestInit } from '@lolraft/raft-core/internal';
 import { freePorts, LocalCluster } from '@lolraft/tool-process-kit';
 import { afterEach } from 'mocha';
-import { RaftError, start, type App, type AppNode, type NodeOptions } from '../../src/index.js';
+import { RaftError, start, type App, type AppNode, type NodeOptions, WsClientTransport } from '../../src/index.js';
 
 /** Addresses of `ids` at ports that were free a moment ago. */
 export async function freeMembers(ids: readonly string[]): Promise<Record<string, string>> {
   const ports = await freePorts(ids.length);
   return Object.fromEntries(ids.map((id, i) => [id, `ws://127.0.0.1:${ports[i]}`]));
+}
+
+/** What `raftctl init` sends. */
+export async function init(address = '', request: InitRequest = {}): Promise<string> {
+  const connection = await new WsClientTransport().connect(address, {});
+  try {
+    return await requestInit(connection, {}, request);
+  } finally {
+    await connection.close();
+  }
 }
 
 /** The error with which a call rejects. */
