@@ -16,7 +16,8 @@ describe('a server that waits for its host name to resolve', () => {
     Object.assign(dns, { lookup: unknown });
     const end = new AbortController();
     const log = pino({}, { write: (line) => (line.includes('Waiting up to') ? end.abort() : undefined) });
-    const settings = checkSettings(PLAIN, { id: 'n1', members: { n1: 'ws://late.test:7001' }, storage: 'memory' });
+    const members = { n1: 'ws://late.test:7001' };
+    const settings = checkSettings(PLAIN, { id: 'n1', members, storage: 'memory', insecure: true });
     const started = performance.now();
     expect(await serve(PLAIN, settings, log, end.signal).catch((why: unknown) => why)).to.be.instanceOf(AbortedError);
     expect(performance.now() - started, 'less than the time limit of the wait').to.be.below(60_000);

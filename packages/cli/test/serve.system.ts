@@ -105,7 +105,7 @@ describe('a node of an app', () => {
     expect(await (await fetch(`${url}/metrics`)).text()).to.include('raft_');
   });
 
-  it('refuses a browser that uses a DNS name, unless it has an access policy', async () => {
+  it('refuses a request to a foreign name, unless it has an access policy', async () => {
     const fetchStatus = async (headers: OutgoingHttpHeaders, page = '/colour'): Promise<number | undefined> => {
       const [response] = (await once(get(urlOf() + page, { headers, agent: false }), 'response')) as [IncomingMessage];
       return response.resume().statusCode;
@@ -116,12 +116,9 @@ describe('a node of an app', () => {
     expect([
       await fetchStatus({ host, origin }),
       await fetchStatus({ host, 'sec-fetch-site': 'same-origin' }),
-    ]).to.deep.equal([403, 403]);
-    expect([
       await fetchStatus({ host }),
-      await fetchStatus({ origin }),
-      await fetchStatus({ host, origin }, '/livez'),
-    ]).to.deep.equal([200, 200, 200]);
+    ]).to.deep.equal([403, 403, 403]);
+    expect([await fetchStatus({ origin }), await fetchStatus({ host, origin }, '/livez')]).to.deep.equal([200, 200]);
     await open.close();
     lines = [];
 

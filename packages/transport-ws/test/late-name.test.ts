@@ -35,7 +35,7 @@ describe('a node whose own name does not resolve', () => {
   });
 
   function start(options: WsTransportOptions): Promise<unknown> {
-    transport = new WsTransport({ listen: 'late.test:0', onWarning: nothing, ...options });
+    transport = new WsTransport({ listen: 'late.test:0', insecure: true, onWarning: nothing, ...options });
     return transport.start(IDENTITY, HANDLERS).catch((error: unknown) => error);
   }
 

@@ -370,7 +370,9 @@ describe('peers', () => {
   it('have dialled within the redial time, if they can know the address', () => {
     const redialTime = (options: WsTransportOptions) => new WsTransport(options).capabilities.redialTime;
     expect(redialTime({ listen: 7001 })).to.equal(1250);
-    expect(redialTime({ advertise: 'ws://n1:7001', timings: { ...QUICK, handshakeTimeout: 100 } })).to.equal(270);
+    expect(redialTime({ advertise: 'ws://localhost:7001', timings: { ...QUICK, handshakeTimeout: 100 } })).to.equal(
+      270,
+    );
     expect(redialTime({ listen: 7001, timings: QUICK }), 'a dial may hang for a second').to.equal(1250);
     expect(redialTime({})).to.equal(undefined);
   });

@@ -67,6 +67,9 @@ describe('settings of kvs serve', () => {
       [{ id: 'n4', listen: 'x:1', join, clusterId: 'c'.repeat(32) }, /clusterId does not go with join/],
       [{ id: 'n4', listen: 'x:1', join, initial: 'new' }, /initial does not go with join/],
       [{ id: 'n4', listen: 'x:1', join: 'n1=ws://127.0.0.1:7001' }, /an address of join/],
+      [{ id: 'n4', listen: 'x:1', join, advertise: 'localhost:1' }, /advertise cannot be used/],
+      [{ id: 'n4', listen: 'x:1', join, insecure: 'yes' }, /insecure must be/],
+      [{ id: 'n4', listen: 'x:1', join, httpNames: 'kvs:9464' }, /httpNames must be/],
       [{ id: 'n4', listen: 'x:1', join: 7 }, /join must be a list/],
       [{ id: 'n4', listen: 'x:1', join, joinTimeout: '0' }, /joinTimeout/],
     ];

@@ -120,6 +120,8 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
         ? `node ${id} is not among the members, so listen must say where it listens`
         : 'with join and without members, listen must say where the node listens',
     );
+  const advertise = text(raw, 'advertise');
+  if (advertise !== undefined) memberAddress('advertise', advertise);
   const [tlsCert, tlsKey] = [pathOf(raw, 'tlsCert'), pathOf(raw, 'tlsKey')];
   if ((tlsCert === undefined) !== (tlsKey === undefined))
     throw new InvalidArgumentError('tlsCert and tlsKey go together');
@@ -162,7 +164,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     id,
     dataDir,
     listen,
-    advertise: text(raw, 'advertise') ?? (listen === ownHost ? undefined : ownMember?.address),
+    advertise: advertise ?? (listen === ownHost ? undefined : ownMember?.address),
     members,
     join,
     joinTimeout: duration(raw, 'joinTimeout', DEFAULT_JOIN_TIMEOUT, 86_400_000),

@@ -29,6 +29,8 @@ export function startOptions(settings: NodeSettings): Omit<NodeOptions, 'service
     log,
     cluster: name,
     endOnSignals: false,
+    // The simulated machines have host names, and no TLS.
+    insecure: true,
     consensus: CONSENSUS,
     compaction: compactionOf(settings),
     backup: backup && { ...backup, to: new S3Archive() },
@@ -66,6 +68,7 @@ export function serveApp<Own extends object>(
           .filter((each) => each !== address)
           .join()
       : undefined,
+    insecure: true,
     drainDelay: 0,
     snapshotEntries: entries,
     snapshotTrailing: trailingEntries,

@@ -163,6 +163,21 @@ export const SECURITY: readonly Mutant[] = [
     'if (error instanceof UnauthenticatedError) return undefined;',
     'if (error instanceof UnauthenticatedError) return this.#admit();',
   ),
+  kit(
+    'a-port-needs-only-one-host-on-loopback',
+    BREAKS,
+    'security/port-rule',
+    'host === undefined ||',
+    'host === undefined || hosts.some(isLoopback) ||',
+  ),
+  kit(
+    'strangers-may-act-as-nodes',
+    BREAKS,
+    'security/port-rule',
+    'acceptsPeers && tls.require',
+    '!acceptsPeers && tls.require',
+  ),
+  kit('public-authorities-admit-callers', BREAKS, 'security/port-rule', 'tls.ca === undefined', 'tls.ca === null'),
   kit('refusals-fill-the-log', BREAKS, 'security/refusal-log', 'if (this.#tokens === 0) {', 'if (this.#tokens < 0) {'),
   kit(
     'a-policy-that-is-not-valid-is-half-used',
