@@ -7,7 +7,7 @@ import { request as requestTls } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { Authority, type Certificate } from '@lolraft/raft-testkit/certificates';
-import { DISGUISED_LOOPBACK, freePort, ProcessCluster, until } from '@lolraft/tool-process-kit';
+import { DISGUISED_LOOPBACK, freePort, isListening, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
@@ -100,6 +100,18 @@ describe('the ports of kvs and lock', () => {
       spawnSync(process.execPath, [programOf('kvs'), 'put', 'a', '1', '--endpoints', address, ...flags]);
     expect(String(put(ca).stderr)).to.include('needs a certificate');
     expect(put(tls).status).to.equal(0);
+  });
+
+  it('let no stranger create the cluster of a waiting node', async () => {
+    const { port, address, ca, tls } = await prepare('wss');
+    const flags = [...tls, '--listen', `${DISGUISED_LOOPBACK}:${port}`, '--shards', '2', '--bootstrap', 'manual'];
+    await cluster.launch('n1', cluster.serveCommand(programOf('kvs'), 'n1', ...flags));
+    await until(() => isListening(port), 'the node waits');
+    const run = (name: string, ...words: readonly string[]) =>
+      spawnSync(process.execPath, [programOf(name), ...words, '--endpoints', address], { encoding: 'utf8' });
+    expect(run('raftctl', 'init', ...ca).stderr).to.include('needs a certificate');
+    expect(run('raftctl', 'init', ...tls).stdout).to.include('is created');
+    await until(() => run('kvs', 'put', 'a', '1', ...tls).status === 0, 'the shards serve');
   });
 
   it('leave lock only its probes and metrics if tokens would come in plain text', async () => {
