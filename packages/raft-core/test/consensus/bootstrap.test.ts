@@ -1,14 +1,15 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { type Configuration, findMember } from '../../src/model/configuration.js';
+import { bindStore, type Configuration, findMember } from '../../src/model/configuration.js';
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { decodeNotes } from '../../src/model/notes.js';
 import { nodeId } from '../../src/model/ids.js';
 import type { MemberChange } from '../../src/model/membership.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
+import { initialSnapshotRecord } from '../../src/node/bootstrap/bootstrap.js';
 import { command, Net, storeOf, voters, type Wire } from '../support/net.js';
 
-/** Enough for an election, including the wait for absent members. */
+/** Enough for many elections. */
 const LONG = 60_000;
 
 function cluster(...ids: string[]): Net {
@@ -62,7 +63,23 @@ function add(net: Net, name: string): void {
   change(net, { type: 'add', id: nodeId(name), address: `mem:${name}`, role: 'voter' });
 }
 
-/** `a`, `b` and `c` have grown by `added`. All are down, and `b` and `c` bootstrap again on empty disks. */
+/**
+ * Gives the stopped nodes `b` and `c` the directories of a second cluster that 0.4.0 has begun while `a` was silent.
+ * Its record binds no store for `a`, and its first term is far from those of the older cluster.
+ */
+function bootstrapWithoutA(net: Net): void {
+  const ids = ['b', 'c'];
+  const record = ids.reduce((each, id) => bindStore(each, nodeId(id), storeOf(id, 1)), voters('a', ...ids));
+  for (const id of ids) {
+    net.wipe(id);
+    const hardState = { term: 1_000, votedFor: undefined };
+    Object.assign(net.node(id), { snapshot: initialSnapshotRecord(record), hardState });
+  }
+  for (const id of ids) net.restart(id);
+  net.advance(LONG);
+}
+
+/** `a`, `b` and `c` have grown by `added`. All of those are down, and `b` and `c` run a second cluster. */
 function secondCluster(...added: string[]): Net {
   const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
   net.elect('a');
@@ -70,8 +87,7 @@ function secondCluster(...added: string[]): Net {
   for (const name of added) add(net, name);
   net.advance(1_000);
   for (const id of ['a', 'b', 'c', ...added]) net.crash(id);
-  lose(net, 'b', 'c');
-  net.advance(LONG);
+  bootstrapWithoutA(net);
   return net;
 }
 
@@ -178,14 +194,7 @@ describe('a cluster that has grown from one node, which then loses its disk (rul
   });
 
   it('does not stop the older node for a leader that the second cluster has added', () => {
-    const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
-    net.elect('a');
-    net.propose('a', 'old');
-    net.advance(1_000);
-    for (const id of ['a', 'b', 'c']) net.crash(id);
-    for (const id of ['b', 'c']) net.wipe(id);
-    for (const id of ['b', 'c']) net.restart(id);
-    net.advance(LONG);
+    const net = secondCluster();
     const first = net.node('b').state.role === 'leader' ? 'b' : 'c';
     net.join('d');
     const changes = [{ type: 'add', id: nodeId('d'), address: 'mem:d', role: 'voter' } as const];
@@ -323,23 +332,42 @@ describe('a second cluster that has changed its members (rules 21 and 22)', () =
 });
 
 describe('the automatic bootstrap (rule 21)', () => {
-  it('is not delayed by a member that restarts in a loop', () => {
+  for (const ids of [
+    ['a', 'b'],
+    ['a', 'b', 'c'],
+    ['a', 'b', 'c', 'd', 'e'],
+  ])
+    it(`waits for one silent member of ${ids.length} however long, and begins when that arrives`, () => {
+      const net = new Net(ids);
+      net.crash('b');
+      net.advance(10 * LONG);
+      expect(net.messages('voteRequest')).to.deep.equal([]);
+      net.restart('b');
+      net.advance(3_000);
+      expect(net.leaders().map(({ state }) => state.configuration)).to.deep.equal([recordOf(...ids)]);
+    });
+
+  it('does not count a member that connects again and again, but never responds', () => {
     const net = new Net(['a', 'b', 'c']);
     net.crash('c');
-    for (let starts = 0; starts < 4; starts++) {
-      net.advance(2_000);
+    for (let starts = 0; starts < 30; starts++) {
       for (const id of ['a', 'b']) net.up(id, 'c');
+      net.advance(2_000);
       for (const id of ['a', 'b']) net.down(id, 'c');
     }
-    expect(net.leaders()).to.have.length(1);
+    expect(net.messages('voteRequest')).to.deep.equal([]);
   });
 
-  it('starts its wait when a majority is connected, not when the first member starts', () => {
-    const net = new Net(['a', 'b', 'c']);
-    for (const id of ['b', 'c']) net.crash(id);
+  it('begins no second cluster on two lost disks beside a silent third, nor when that is back', () => {
+    const net = cluster('a', 'b', 'c');
+    const { log } = net.node('a');
+    for (const id of ['a', 'b', 'c']) net.crash(id);
+    lose(net, 'b', 'c');
+    net.advance(10 * LONG);
+    expect(net.leaders()).to.have.length(0);
+    net.restart('a');
     net.advance(LONG);
-    net.restart('b');
-    net.advance(4_000);
+    expect(['a', 'b', 'c'].map((id) => net.node(id).log)).to.deep.equal([log, '', '']);
     expect(net.leaders()).to.have.length(0);
   });
 
@@ -353,36 +381,6 @@ describe('the automatic bootstrap (rule 21)', () => {
     net.restart('a');
     net.advance(3_000);
     expect(net.leaders(), 'the member itself runs there now').to.have.length(1);
-  });
-
-  it('stops if a member that it has left out runs the cluster with fewer members', () => {
-    const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
-    const meet = (id: string, peer: string, type: 'otherCluster' | 'smallerCluster'): void => {
-      net.step(id, { type, now: net.now, peer: nodeId(peer) });
-      net.settle();
-    };
-    net.crash('a');
-    net.advance(LONG);
-    meet('b', 'a', 'otherCluster');
-    meet('b', 'c', 'smallerCluster');
-    expect(codesOf(net, 'b'), 'an unrelated cluster, and a member that has taken part').to.deep.equal([]);
-    meet('b', 'a', 'smallerCluster');
-    expect(net.node('b').of('stop')[0]?.error.message).to.include('second cluster');
-    net.crash('b');
-    net.restart('b');
-    expect(codesOf(net, 'b'), 'the member may have been started wrongly').to.have.length(1);
-  });
-
-  it('is not stopped by a member that is being renewed, and was started as a cluster of its own', () => {
-    const net = new Net(['a', 'b', 'c'], { knowsInitialMembers: true });
-    net.elect('a');
-    net.crash('c');
-    const changes = [{ type: 'renew', id: nodeId('c') } as const];
-    net.step('a', { type: 'changeMembership', now: net.now, id: 1, changes, expected: undefined, force: false });
-    net.advance(1_000);
-    expect(findMember(net.node('a').state.configuration, nodeId('c'))?.store).to.equal(undefined);
-    net.step('a', { type: 'smallerCluster', now: net.now, peer: nodeId('c') });
-    expect(codesOf(net, 'a')).to.deep.equal([]);
   });
 
   it('extends its listening period if the event loop was blocked', () => {
@@ -415,25 +413,26 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.leaders()).to.have.length(0);
   });
 
-  it('finds a leader whichever part of the first entries its first two leaders have sent', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const net = new Net(['a', 'b', 'c'], { seed, options: { maxAppendBytes: 1 } });
-      net.hold(({ message }) => message.type === 'append');
-      net.elect('a');
-      net.crash('a');
-      net.advance(10_000);
-      const [second] = net.leaders();
-      const first = net.queue.find(({ to, message }) => to !== 'a' && message.type === 'append');
-      if (second === undefined || first === undefined) throw new Error('no second leader');
-      net.deliverOne(first);
-      net.sync(first.to);
-      expect(net.node(first.to).log).to.equal('c');
-      for (const id of ['b', 'c']) net.crash(id);
-      for (const id of ['a', 'b', 'c']) net.restart(id);
-      net.heal();
-      net.advance(10_000);
-      expect(net.leaders(), `seed ${seed}`).to.have.length(1);
-    }
+  it('waits for a first leader that has sent nothing, and needs no such leader once a member has its record', () => {
+    for (let seed = 1; seed <= 20; seed++)
+      for (const hasSentRecord of [false, true]) {
+        const net = new Net(['a', 'b', 'c'], { seed, options: { maxAppendBytes: 1 } });
+        net.hold(({ message }) => message.type === 'append');
+        net.elect('a');
+        const first = net.queue.find(({ to, message }) => to === 'b' && message.type === 'append');
+        if (first === undefined) throw new Error('no append');
+        if (hasSentRecord) net.deliverOne(first);
+        net.sync('b');
+        expect(net.node('b').log).to.equal(hasSentRecord ? 'c' : '');
+        net.crash('a');
+        net.advance(10_000);
+        expect(net.leaders(), `seed ${seed}`).to.have.length(hasSentRecord ? 1 : 0);
+        for (const id of ['b', 'c']) net.crash(id);
+        for (const id of ['a', 'b', 'c']) net.restart(id);
+        net.heal();
+        net.advance(10_000);
+        expect(net.leaders(), `seed ${seed}`).to.have.length(1);
+      }
   });
 
   it('votes for an empty candidate that proposes no stores, as those of older builds', () => {
@@ -467,9 +466,9 @@ describe('the automatic bootstrap (rule 21)', () => {
 
   it('binds a voter of the first leader even if it has disconnected, and gets its vote again', () => {
     const net = new Net(['a', 'b', 'c', 'd', 'e']);
-    for (const id of ['d', 'e']) net.crash(id);
     const isLastVote = ({ from, message }: Wire) => from === 'c' && message.type === 'voteReply';
     net.hold((wire) => isLastVote(wire) || wire.message.type === 'append');
+    net.hold(({ to, message }) => ['d', 'e'].includes(to) && message.type === 'voteRequest');
     net.advance(1);
     for (let tries = 0; tries < 10 && !net.queue.some(isLastVote); tries++) {
       net.now += 5_000;
@@ -482,8 +481,8 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.node('a').state.role).to.equal('leader');
     net.sync('a');
     expect(net.node('a').log).to.equal('c-');
-    for (const id of ['a', 'c']) net.crash(id);
-    for (const id of ['a', 'b', 'c', 'd', 'e']) net.restart(id);
+    for (const id of ['a', 'c', 'd', 'e']) net.crash(id);
+    for (const id of ['a', 'b', 'c']) net.restart(id);
     net.heal();
     net.advance(LONG);
     expect(net.leaders().map(({ id }) => id)).to.deep.equal(['a']);
@@ -513,7 +512,7 @@ describe('the automatic bootstrap (rule 21)', () => {
   });
 
   it('an empty store and a lagging one cannot elect a leader together', () => {
-    const net = new Net(['a', 'b', 'c']);
+    const net = new Net(['a', 'b', 'c'], { unbound: ['c'] });
     net.crash('c');
     net.elect('a');
     net.advance(500);
@@ -535,25 +534,24 @@ describe('the automatic bootstrap (rule 21)', () => {
     expect(net.node('c').of('stop')[0]?.error.code).to.equal('STORE_REFUSED');
   });
 
-  it('waits for an absent initial member, then proceeds without it', () => {
-    const net = new Net(['a', 'b', 'c']);
-    net.crash('c');
-    net.advance(4_000);
-    expect(net.leaders()).to.have.length(0);
+  it('leaves the log of a directory alone that returns after all members have bootstrapped on empty ones', () => {
+    const net = cluster('a', 'b', 'c');
+    const { store, hardState, snapshot, disk, noted, notes, log } = net.node('a');
+    for (const id of ['a', 'b', 'c']) net.crash(id);
+    lose(net, 'a', 'b', 'c');
+    net.propose(net.elect('b').id, 'y', 'z');
+    net.advance(500);
+    net.crash('a');
+    Object.assign(net.node('a'), { store, hardState, snapshot, disk, noted, notes });
+    net.restart('a');
     net.advance(LONG);
-    expect(net.leaders()).to.have.length(1);
-    const [leader] = net.leaders();
-    expect(leader?.state.term, 'its entries cannot be those of another bootstrap').to.be.above(1);
-    net.restart('c');
-    net.advance(2_000);
-    expect(net.node('c').committedLog).to.equal(leader?.committedLog);
+    expect([net.node('a').log, net.node('a').state.leader]).to.deep.equal([log, undefined]);
   });
 
   it('separately bootstrapped clusters do not merge: the later one stops, and the other keeps its log', () => {
     const net = cluster('a', 'b', 'c');
     for (const id of ['a', 'b', 'c']) net.crash(id);
-    lose(net, 'b', 'c');
-    net.advance(LONG);
+    bootstrapWithoutA(net);
     const [second] = net.leaders();
     expect(second, 'no running node could have reported it').to.not.equal(undefined);
     net.propose(String(second?.id), 'z');
@@ -633,7 +631,7 @@ describe('a store with a seat', () => {
 
 describe('detected data loss (rule 22)', () => {
   it('a deposed leader that meets a member which was bound since steps down, and reports no loss', () => {
-    const net = new Net(['a', 'b', 'c']);
+    const net = new Net(['a', 'b', 'c'], { unbound: ['c'] });
     net.crash('c');
     net.elect('a');
     const { term } = net.node('a').state;

@@ -17,7 +17,7 @@ describe('store identity (rule 19)', () => {
   });
 
   it('a node that connects later is bound later, one change at a time', () => {
-    const net = new Net(['a', 'b', 'c']);
+    const net = new Net(['a', 'b', 'c'], { unbound: ['c'] });
     net.crash('c');
     net.elect('a');
     net.advance(300);

@@ -1,6 +1,6 @@
 import { EntryBatch } from '../../src/model/entry-batch.js';
 import { EntryKind, type Entry } from '../../src/model/entry.js';
-import { BLANK_CONFIGURATION, type Configuration } from '../../src/model/configuration.js';
+import { BLANK_CONFIGURATION, bindStore, type Configuration } from '../../src/model/configuration.js';
 import { nodeId, storeId, type NodeId, type StoreId } from '../../src/model/ids.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
 import { UnknownEntryError } from '../../src/model/errors.js';
@@ -27,6 +27,11 @@ export interface NetOptions {
   /** Option overrides by node name. */
   readonly own?: Readonly<Record<string, Partial<ConsensusOptions>>>;
   readonly configuration?: Configuration;
+  /**
+   * If given, the other nodes start with a bootstrap record that binds no store for these. Directories of 0.4.0 have
+   * such a record if a member was absent. If the list is empty, it is the record of `init`.
+   */
+  readonly unbound?: readonly string[] | undefined;
   readonly seed?: number;
   /** Whether the builds support resting groups. By default they do not. */
   readonly rests?: boolean;
@@ -174,9 +179,11 @@ export class Net {
     this.#initialMembers = input.knowsInitialMembers === true ? ids.map(nodeId) : undefined;
     const configuration = input.configuration ?? voters(...ids);
     this.#initialConfiguration = configuration;
+    const bound = ids.filter((name) => input.unbound?.includes(name) === false);
+    const record = bound.reduce((each, name) => bindStore(each, nodeId(name), storeOf(name)), configuration);
     for (const name of ids) {
       const id = nodeId(name);
-      const snapshot = initialSnapshotRecord(configuration);
+      const snapshot = initialSnapshotRecord(bound.includes(name) ? record : configuration);
       const node = new NetNode(id, this.#make(id, storeOf(name), { term: 0, votedFor: undefined }, snapshot), snapshot);
       if (input.rests === true) node.build = { ...BUILD_VERSIONS, rests: true };
       this.nodes.set(name, node);

@@ -268,10 +268,12 @@ export class ScriptRunner {
     const ids: string[] = [];
     const learners: string[] = [];
     const outgoing: string[] = [];
+    let unbound: string[] | undefined;
     for (const word of words) {
       const [key = '', value] = word.split('=');
       if (key === 'learners') learners.push(...(value ?? '').split(','));
       else if (key === 'outgoing') outgoing.push(...(value ?? '').split(','));
+      else if (key === 'unbound') unbound = (value ?? '').split(',');
       else if (value !== undefined) options[key] = Number(value);
       else ids.push(key);
     }
@@ -281,7 +283,7 @@ export class ScriptRunner {
       outgoing: voters(...outgoing).voters,
     };
     const all = [...new Set([...ids, ...learners, ...outgoing])];
-    this.#net = new Net(all, { configuration, options: options });
+    this.#net = new Net(all, { configuration, options, unbound });
     this.#net.trace = (node, effect) => {
       const line = describeEffect(node.id, effect);
       if (line !== undefined) this.#out.push(line);

@@ -48,7 +48,7 @@ export function proposeRecord(s: ConsensusState): Configuration | undefined {
   return record;
 }
 
-/** Reports once that a node of another cluster runs at the address of `peer`, which thus never says that it is empty. */
+/** Reports once that a node of another cluster runs at the address of `peer`, which so blocks the bootstrap. */
 export function onOtherCluster(s: ConsensusState, peer: NodeId): void {
   if (!isPending(s) || s.inOtherCluster.includes(peer) || findMember(s.configuration, peer) === undefined) return;
   s.inOtherCluster = [...s.inOtherCluster, peer];

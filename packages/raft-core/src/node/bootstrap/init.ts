@@ -322,7 +322,9 @@ class InitWaiter {
     await this.#beginRequest('Init');
     const create = async (): Promise<Initialized> => {
       const nodes = await this.#collect();
-      if (!nodes.some(({ hasArchive }) => hasArchive)) return this.#finish(this.#record(nodes));
+      // A cluster that begins from this node's backup is not empty, so a backup in an archive is no obstacle.
+      const mayHideBackup = this.#own.restored === '' && nodes.some(({ hasArchive }) => hasArchive);
+      if (!mayHideBackup) return this.#finish(this.#record(nodes));
       await this.#checkArchives(nodes, request);
       // The check may take long, so the members are collected again after it.
       return this.#finish(this.#record(await this.#collect()));
@@ -342,7 +344,8 @@ class InitWaiter {
       peers.map((peer) =>
         this.#call(peer, check, ARCHIVE_CHECK_TIMEOUT).catch((error: unknown) => {
           if (!(error instanceof RaftError)) throw error;
-          const text = `at ${peer.id}, ${error instanceof AbortedError ? 'the archive was not read in time' : error.message}`;
+          const why = error instanceof AbortedError ? 'the archive was not read in time' : error.message;
+          const text = `at ${peer.id}, ${why}`;
           if (error instanceof IdentityMismatchError) throw new IdentityMismatchError(text);
           throw new UnavailableError(text, 'not_applied', error);
         }),

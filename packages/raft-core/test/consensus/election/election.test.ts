@@ -226,7 +226,7 @@ describe('election', () => {
       [1, 9],
       [4, 4],
     ] as const) {
-      const net = new Net(['a', 'b', 'c']);
+      const net = new Net(['a', 'b', 'c'], { unbound: [] });
       net.crash('c');
       for (const [i, id] of ['a', 'b'].entries()) {
         net.crash(id);

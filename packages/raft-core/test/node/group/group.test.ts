@@ -81,7 +81,8 @@ async function start(ids: readonly string[], limits: Partial<HostLimits> = {}, f
     id: 'a',
     cluster: { name: 'test', token: '' },
     initial: 'new',
-    members: ids.map((id) => ({ id, address: `mem:${id}` })),
+    // With a bootstrap record, the group waits for no silent member.
+    members: ids.map((id) => ({ id, address: `mem:${id}`, initialStore: peerIdentity(id).store })),
     groups: { main: { app }, other: { app: new Counter() } },
     transport,
     storage: disk.storage,
@@ -127,8 +128,7 @@ async function leader() {
     }
   };
   transport.handlers?.onPeerUp(peerIdentity('b'));
-  // The node waits for `c` before it bootstraps without it.
-  for (let tries = 0; tries < 40 && group.status().role !== 'leader'; tries++) {
+  for (let tries = 0; tries < 5 && group.status().role !== 'leader'; tries++) {
     await clock.advance(group.deadline - clock.now());
     await agree();
   }
