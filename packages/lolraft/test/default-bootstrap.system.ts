@@ -41,7 +41,10 @@ describe('a node without the option bootstrap', function () {
     rmSync(nodes.path(id), { recursive: true });
   }
   /** The options of a node whose port counts as one beyond loopback. */
-  const exposed = (id: string) => ({ listen: `${DISGUISED_LOOPBACK}:${new URL(nodes.members[id]!).port}`, insecure: true });
+  const exposed = (id: string) => ({
+    listen: `${DISGUISED_LOOPBACK}:${new URL(nodes.members[id]!).port}`,
+    insecure: true,
+  });
   const exposedTransport = (id: string) => ({
     transport: new WsTransport({ ...exposed(id), advertise: nodes.members[id] }),
     clientTransport: new WsClientTransport(),

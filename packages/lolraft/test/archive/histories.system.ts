@@ -111,7 +111,9 @@ describe('an empty node with an archive', function () {
     const started = cluster.start();
     await until(() => refused >= 3, 'the node has tried again');
     expect(cluster.nodes.size).to.equal(0);
-    expect(cluster.lines).to.have.length(1).and.match(/list is denied/);
+    expect(cluster.lines)
+      .to.have.length(1)
+      .and.match(/list is denied/);
     cluster.archive.refuses = undefined;
     expect(await (await started).queries.all()).to.deep.equal([]);
   });
@@ -123,7 +125,10 @@ describe('an empty node with an archive', function () {
     await cluster.loseDisks();
     cluster.lines = [];
     const bootstrap = 'manual';
-    const started = Promise.all([cluster.start('n1', { bootstrap, backup: undefined }), cluster.start('n2', { bootstrap })]);
+    const started = Promise.all([
+      cluster.start('n1', { bootstrap, backup: undefined }),
+      cluster.start('n2', { bootstrap }),
+    ]);
     await until(() => cluster.lines.length >= 2, 'both wait');
     const address = cluster.members['n1'];
     const skip = { skipsUnreadableArchive: true };

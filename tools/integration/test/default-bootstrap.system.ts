@@ -1,0 +1,84 @@
+// How processes of kvs and lock begin, join and open a cluster if no flag names a bootstrap.
+import { spawnSync } from 'node:child_process';
+import { mkdirSync } from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { type Command, DISGUISED_LOOPBACK, ProcessCluster, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { afterEach, describe, it } from 'mocha';
+
+const programOf = (name: string): string =>
+  fileURLToPath(new URL(`../../../../apps/${name}/bin/${name}.cjs`, import.meta.url));
+
+describe('kvs and lock without --bootstrap', function () {
+  this.timeout(120_000);
+  let cluster: ProcessCluster;
+  afterEach(() => cluster[Symbol.asyncDispose]());
+
+  const serve = (app: string, id: string, ...flags: string[]): Command =>
+    cluster.serveCommand(programOf(app), id, ...flags);
+  const logged = (id: string, text: string): Promise<unknown> =>
+    until(
+      () => cluster.log(id).includes(text),
+      () => `"${text}" is in: ${cluster.log(id)}`,
+    );
+  function run([program, ...words]: Command): { status: number | null; output: string } {
+    const { status, stdout, stderr } = spawnSync(program, words, { encoding: 'utf8', timeout: 60_000 });
+    return { status, output: stdout + stderr };
+  }
+  const call = (app: string, ...words: string[]) =>
+    run([process.execPath, programOf(app), ...words, '--endpoints', cluster.addresses.join()]);
+  const exposedEtcd = (): string[] => [
+    ...['--etcd-listen', `${DISGUISED_LOOPBACK}:${cluster.node('n1').httpPort}`, '--insecure', 'true'],
+  ];
+
+  it("waits for init if only etcd's port is beyond loopback, and then opens without that port", async () => {
+    cluster = await new ProcessCluster().add('n1');
+    await cluster.launch('n1', serve('kvs', 'n1', ...exposedEtcd()));
+    await logged('n1', 'raftctl init --endpoints');
+    expect(call('raftctl', 'init').status).to.equal(0);
+    expect(call('kvs', 'put', 'a', '1').status).to.equal(0);
+    await cluster.restart('n1', serve('kvs', 'n1'));
+    expect(call('kvs', 'get', 'a').output).to.equal('1\n');
+  });
+
+  it('lets only a flag of init skip an archive that cannot be read', async () => {
+    cluster = await new ProcessCluster().add('n1');
+    const archive = path.join(cluster.folder, 'mount', 'archive');
+    await cluster.launch('n1', serve('kvs', 'n1', '--backup-to', archive));
+    await logged('n1', 'cannot be read');
+    const refused = call('raftctl', 'init', '--timeout', '3s');
+    expect(refused.status).to.not.equal(0);
+    expect(refused.output).to.include('--skip-unreadable-archive');
+    expect(call('raftctl', 'init', '--skip-unreadable-archive').output).to.include('is created');
+  });
+
+  it('begins once the folder of its archive is mounted', async () => {
+    cluster = await new ProcessCluster().add('n1');
+    const mount = path.join(cluster.folder, 'mount');
+    await cluster.launch('n1', serve('kvs', 'n1', '--backup-to', path.join(mount, 'archive')));
+    await logged('n1', 'cannot be read');
+    mkdirSync(mount);
+    await logged('n1', '"role":"leader"');
+    expect(call('kvs', 'put', 'a', '1').status).to.equal(0);
+  });
+
+  it('lets lock neither join the cluster of kvs, nor open its directory', async () => {
+    cluster = await new ProcessCluster().add('n1');
+    await cluster.start('n1', serve('kvs', 'n1'));
+    expect(call('kvs', 'put', 'a', '1').status).to.equal(0);
+    await cluster.add('n2');
+    expect(run(serve('lock', 'n2')).output)
+      .to.include('runs the cluster')
+      .and.include('kvs');
+    await cluster.terminate('n1');
+    expect(run(serve('lock', 'n1')).output).to.include('was made with another cluster name');
+  });
+
+  it('logs no warning and no error while it waits for a member', async () => {
+    cluster = await new ProcessCluster().add('n1', 'n2');
+    await cluster.start('n1', serve('kvs', 'n1'));
+    await logged('n1', 'waits until all members have started');
+    expect(cluster.log('n1')).to.not.match(/"level":"(warn|error)"/);
+  });
+});
