@@ -66,7 +66,7 @@ export class ShardAdmin implements AsyncDisposable {
     return this.#client.map();
   }
 
-  /** Waits until the map exists, and returns it. The hosts create it as soon as a majority of them runs. */
+  /** Waits until the map exists, and returns it. The initial hosts create it after their bootstrap. */
   founded(options: AdminCallOptions = {}): Promise<ShardMap> {
     warnOfUnknownOptions('ShardAdmin.founded', options, ADMIN_CALL_OPTIONS);
     return this.#client.bootstrapped(options);

@@ -7,7 +7,7 @@ import {
   undeclared,
 } from '@lolraft/raft-client/internal';
 import { AppError, membersOf, type NodeId, nodeId } from '@lolraft/raft-core';
-import { hostOfReplica, replicaId } from '@lolraft/raft-core/internal';
+import { hostOfReplica, isBootstrapRecord, replicaId } from '@lolraft/raft-core/internal';
 import { REFUSED } from '../directory/change-map.js';
 import { DIRECTORY } from '../directory/directory-app.js';
 import {
@@ -117,7 +117,10 @@ function assessGroup(id: string, hosts: readonly HostState[], lost: readonly str
   return { id, hasMajority, newest, members };
 }
 
-/** The new groups of splits that have no majority yet, but will have one: most of their initial members run. */
+/**
+ * The new groups of splits that have no majority yet, but will have one. With a bootstrap record, most initial members
+ * must run for that. Without one, all must.
+ */
 export function startingGroups({ map, hosts, groups }: Losses): string[] {
   const isStarting = ({ id, hasMajority }: GroupLoss): boolean => {
     if (hasMajority || !map.moves.some((move) => move.phase === 'copy' && groupOfEpoch(move.id) === id)) return false;
@@ -125,7 +128,8 @@ export function startingGroups({ map, hosts, groups }: Losses): string[] {
     const running = founders.filter((member) =>
       hosts.some((host) => host.id === member.id && host.store === (member.initialStore ?? host.store)),
     );
-    return 2 * running.length > founders.length;
+    const hasMajorityRunning = 2 * running.length > founders.length;
+    return hasMajorityRunning && (isBootstrapRecord(founders) || running.length === founders.length);
   };
   return groups.filter(isStarting).map(({ id }) => id);
 }

@@ -89,6 +89,52 @@ describe('the bootstrap of a shard', function () {
   });
 });
 
+describe('a split without a bootstrap record, while a host of the new group is dead', function () {
+  this.timeout(120_000);
+
+  /** A service that is upgraded but not raised, so that its map has no stores. Its new group waits for h4. */
+  async function blocked(): Promise<Hosts> {
+    const hosts = new Hosts(THREE);
+    await hosts.start([...THREE, 'h4'], { build: RELEASED });
+    await hosts.untilMap('has h4', (map) => 'h4' in map.hosts);
+    await hosts.put('z', 'kept');
+    await hosts.stop('h4', ...THREE);
+    await hosts.start(THREE);
+    await hosts.directory('h1').change({ type: 'move', range: { from: 'm' }, to: ['h2', 'h3', 'h4'] });
+    const { moves } = await hosts.untilMap('has the move', (map) => map.moves.length === 1);
+    await hosts.until(
+      () => ['h2', 'h3'].some((id) => hosts.replica(id, moves[0]?.target ?? '')?.status().role === 'preCandidate'),
+      'the new group waits',
+    );
+    return hosts;
+  }
+
+  it('serves the keys from their source, and ends when the host is back with an empty directory', async () => {
+    await using hosts = await blocked();
+    expect(await hosts.get('z')).to.equal('kept');
+    await hosts.wipe('h4');
+    await hosts.start(['h4']);
+    await hosts.untilMap('is split', ({ shards, moves }) => shards.length === 2 && moves.length === 0);
+    expect(await hosts.get('z')).to.equal('kept');
+  });
+
+  it('ends by a recovery without that host', async () => {
+    await using hosts = await blocked();
+    await hosts.admin.recover({ hosts: ['h4'] });
+    await hosts.untilMap('has no move', ({ moves }) => moves.length === 0);
+    expect(await hosts.get('z')).to.equal('kept');
+  });
+
+  it('ends if it is cancelled, once the directory is raised to version 5', async () => {
+    await using hosts = await blocked();
+    const [move] = (await hosts.admin.map()).moves;
+    await hosts.directory('h1').change({ type: 'step', move: move?.id ?? 0, phase: 'cancel' });
+    await (await leaderOf(hosts, 'directory')).raiseClusterVersion(5);
+    await hosts.untilMap('has no move', ({ moves }) => moves.length === 0);
+    expect(await hosts.get('z')).to.equal('kept');
+  });
+});
+
 describe('a host that has lost its data directory', function () {
   this.timeout(120_000);
 

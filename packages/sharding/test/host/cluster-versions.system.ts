@@ -16,7 +16,9 @@ describe('the cluster version of a new directory', function () {
   for (const [third, max, version] of RULES)
     it(`is ${version} if a member ${third}`, async () => {
       await using hosts = new Hosts(THREE);
-      await Promise.all([hosts.start(['h1', 'h2']), max && hosts.start(['h3'], { build: { min: 1, max } })]);
+      // Only with a bootstrap record does a service begin while a member is down.
+      const options = max === undefined ? { members: await hosts.record() } : {};
+      await Promise.all([hosts.start(['h1', 'h2'], options), max && hosts.start(['h3'], { build: { min: 1, max } })]);
       // The hosts follow the map several times during a split.
       await hosts.split('m', ['h1', 'h2']);
       expect(hosts.replica('h1', 'directory')?.configuration.clusterVersion).to.equal(version);

@@ -16,13 +16,13 @@ const untilStopped = (hosts: Hosts, ids: readonly string[]): Promise<boolean> =>
     'the second map has stopped',
   );
 
-/** The keys from "m" on are on h4 and h5, which are down. The given hosts have bootstrapped a second map. */
-async function withSecondMap(ids: readonly string[]): Promise<Hosts> {
+/** The keys from "m" on are on h4 and h5, which are down. The initial members have bootstrapped a second map. */
+async function withSecondMap(): Promise<Hosts> {
   const [hosts] = await started(['h4', 'h5']);
   await hosts.stop('h4', 'h5');
   await Promise.all(THREE.map((id) => hosts.wipe(id)));
-  await hosts.start(ids);
-  await hosts.until(() => ids.every((id) => hosts.host(id)?.note?.includes('"map"')), 'there is a second map');
+  await hosts.start(THREE);
+  await hosts.until(() => THREE.every((id) => hosts.host(id)?.note?.includes('"map"')), 'there is a second map');
   return hosts;
 }
 
@@ -52,7 +52,7 @@ describe('initial members that lose their disks together', function () {
     });
 
   it('stop their second map as soon as an older host is back, also after a restart', async () => {
-    await using hosts = await withSecondMap(THREE);
+    await using hosts = await withSecondMap();
     await hosts.start(['h4']);
     await untilStopped(hosts, THREE);
     expect(hosts.warnings.join('\n')).to.include('h4 knows this address from an older map');
@@ -69,10 +69,19 @@ describe('initial members that lose their disks together', function () {
     expect(await hosts.get('z')).to.equal('second');
   });
 
-  it('stop their second map on each host, also if one of them was down during its bootstrap', async () => {
-    await using hosts = await withSecondMap(['h1', 'h2']);
+  it('begin no second map while one of them is down, and none later once an older host has called', async () => {
+    const [service] = await started(['h4', 'h5']);
+    await using hosts = service;
+    await hosts.stop('h4', 'h5');
+    await Promise.all(THREE.map((id) => hosts.wipe(id)));
+    const running = ['h1', 'h2'];
+    await hosts.start(running);
+    const states = () => running.flatMap((id) => GROUPS.map((group) => hosts.replica(id, group)?.consensusState));
+    const silentUntil = (states()[0]?.now ?? 0) + 5_000;
+    await hosts.until(() => states().every((state) => (state?.now ?? 0) > silentUntil), 'many elections were due');
     await hosts.start(['h4']);
-    await untilStopped(hosts, ['h1', 'h2']);
+    await hosts.until(() => states().every((state) => state?.late), 'neither can bootstrap');
+    expect(states().map((state) => state?.log.lastIndex)).to.deep.equal([0, 0, 0, 0]);
   });
 });
 
