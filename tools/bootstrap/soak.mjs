@@ -200,6 +200,7 @@ function steps(scale) {
       ['upgrade-apps', '121e1bc4'],
       ['upgrade-2aeb85e', '2aeb85ef'],
       ['upgrade-1e64c76', '1e64c76e'],
+      ['upgrade-5959b35', '5959b355'],
     ].map(([name, commit]) => ({
       name,
       what: `rolling upgrades and downgrades of each kind of service from the released ${commit}, under load`,
