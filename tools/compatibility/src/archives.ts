@@ -14,6 +14,7 @@ export const ARCHIVED = [
   'lock-tokens',
   'class-app',
   'composed-app',
+  'raft-app',
   'ledger',
   'ledger-sqlite',
   'ledger-shards',

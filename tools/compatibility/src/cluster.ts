@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { ProcessCluster, type quickModules, SQLITE_BINDING } from '@lolraft/tool-process-kit';
-import { connect } from 'lolraft';
+import { connect, type RaftClient } from 'lolraft';
 import { FIXTURES } from './fixtures.js';
 
 const run = promisify(execFile);
@@ -15,6 +15,8 @@ export const MEMBERS = [1, 2, 3].map((i) => ({ id: `n${i}`, port: 14_700 + i }))
 /** A command of lol, or a file in `fixtures/programs`. */
 export type Program = 'kvs' | 'lock' | 'raftctl' | `${string}.mjs`;
 
+export type NodeStatus = Awaited<ReturnType<RaftClient['status']>>;
+
 export interface ClusterOptions {
   /** Default: 3. */
   readonly size?: number;
@@ -23,7 +25,7 @@ export interface ClusterOptions {
 }
 
 /** The names in a cluster's folder that a recording keeps. */
-const RECORDED = /^(n\d(-former)?|archive|tls|last-token)$/;
+const RECORDED = /^(n\d(-former)?|archive|tls|last-token|drawn)$/;
 
 /** Server processes and their clients, in a temporary folder. All run the code of one built checkout. */
 export class Cluster implements AsyncDisposable {
@@ -85,10 +87,21 @@ export class Cluster implements AsyncDisposable {
     await this.run('raftctl', ['cert', ...args, '--dir', folder]);
   }
 
+  /** A path in the cluster's folder, which is also that of the programs. */
+  file(name: string): string {
+    return path.join(this.folder, name);
+  }
+
+  /** The status of each running node, without TLS. */
+  async statuses(group = 'main'): Promise<NodeStatus[]> {
+    const addresses = this.servers.nodes.filter((node) => node.process?.isRunning).map(({ address }) => address);
+    await using app = connect(addresses, { timeout: 120_000 });
+    return await Promise.all(addresses.map((address) => app.client.group(group).status(address)));
+  }
+
   /** Of the group `main`, without TLS. */
   async commitIndex(): Promise<number> {
-    await using app = connect(this.servers.addresses, { timeout: 120_000 });
-    return (await app.client.status()).commitIndex;
+    return Math.max(...(await this.statuses()).map(({ commitIndex }) => commitIndex));
   }
 
   /** Starts each member, and waits until all are ready. `argsOf` gives its arguments. */
@@ -117,6 +130,11 @@ export class Cluster implements AsyncDisposable {
   async stop(): Promise<void> {
     await this.servers.kill('n1');
     for (const { id } of this.servers.nodes) await this.servers.terminate(id);
+  }
+
+  /** Kills all members at once, so that none can react to the loss of another. */
+  async kill(): Promise<void> {
+    await Promise.all(this.servers.nodes.map(({ id }) => this.servers.kill(id)));
   }
 
   /** Writes the data into a `.tgz` file, without lock sockets and the key of the authority. */

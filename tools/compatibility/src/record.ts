@@ -2,25 +2,15 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { ARCHIVED, recordArchive } from './archives.js';
+import { ARCHIVED, awaitArchive, recordArchive } from './archives.js';
 import { Cluster, MEMBERS } from './cluster.js';
 import { recordDocs } from './docs.js';
 import { FIXTURES } from './fixtures.js';
-import { type Scenario, SCENARIOS } from './scenarios.js';
-import { type Service, SERVICES } from './services.js';
-
-/** Has each node take a snapshot of each group, and drop the log before it. */
-async function takeSnapshots(cluster: Cluster, { isSharded, hasOnlyCheckpoints = false }: Service): Promise<void> {
-  const shards = isSharded ? await cluster.run('raftctl', ['shards', 'ls']) : '';
-  const groups = new Set(['main', ...(isSharded ? ['directory'] : []), ...(shards.match(/shard-\d+/g) ?? [])]);
-  for (const group of groups) {
-    await cluster.run('raftctl', ['tune', '--group', group, '--all', 'compaction.trailingEntries=0']);
-    if (hasOnlyCheckpoints) await cluster.run('kvs', ['defrag']);
-    else
-      for (const { id } of MEMBERS)
-        await cluster.run('kvs', ['snapshot', 'now', '--wait', '--group', group, '--node', cluster.urlOf(id)]);
-  }
-}
+import { recordOverdueTimer } from './overdue-timer.js';
+import type { Scenario } from './scenario.js';
+import { SCENARIOS } from './scenarios.js';
+import { overdueTimer, type Service, SERVICES } from './services.js';
+import { takeSnapshots } from './snapshots.js';
 
 async function recordData(checkout: string, service: Service, storage: string, into: string): Promise<void> {
   const file = path.join(into, 'data', `${service.name}-${storage}`);
@@ -59,12 +49,14 @@ async function recordScenario(checkout: string, scenario: Scenario, release: str
     await cluster.certify();
     await Promise.all(MEMBERS.map(({ id }) => cluster.certify(id)));
   }
-  await service.start(cluster);
+  await (scenario.create ?? service.start)(cluster);
   await service.fill(cluster);
-  await scenario.arrange(cluster);
+  await scenario.arrange?.(cluster);
   await service.write(cluster);
   const contents = await service.contents(cluster);
-  await cluster.stop();
+  if (scenario.archive !== undefined) await awaitArchive(cluster, service);
+  await (scenario.stop === undefined ? cluster.stop() : scenario.stop(cluster));
+  await scenario.inspect?.(cluster);
   await cluster.save(`${file}.tgz`);
   writeFileSync(`${file}.txt`, contents);
 }
@@ -90,6 +82,8 @@ if (isDue('examples/docs/outputs.json')) {
 for (const service of SERVICES)
   for (const storage of service.storages ?? ['wal'])
     if (isDue(`data/${service.name}-${storage}.txt`)) await recordData(checkout, service, storage, into);
+if (isDue(`backups/${overdueTimer.name}.txt`))
+  await recordOverdueTimer(checkout, path.join(into, 'backups', overdueTimer.name));
 for (const service of ARCHIVED)
   if (isDue(`archives/${service.name}.json`))
     await recordArchive(checkout, service, path.join(into, 'archives', service.name));

@@ -2,22 +2,13 @@ import assert from 'node:assert/strict';
 import { renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
-import type { Cluster, ClusterOptions } from './cluster.js';
+import type { Cluster } from './cluster.js';
+import { CLUSTER_SCENARIOS } from './cluster-scenarios.js';
 import { checkEtcdImport, saveEtcdSnapshot } from './etcd.js';
+import type { Scenario } from './scenario.js';
 import { ledger, type Service, serviceNamed, starter } from './services.js';
 import { inStarter, installStarter } from './starter.js';
-
-/** Data directories with a special origin. */
-export interface Scenario extends ClusterOptions {
-  readonly name: string;
-  readonly service: Service;
-  /** Runs before the recording, and before the test. */
-  install?(cluster: Cluster, release: string): Promise<void>;
-  /** Changes the running cluster, between `fill` and `write`. */
-  arrange(cluster: Cluster): Promise<void>;
-  /** What holds besides the contents. `run` throws unless it does. */
-  readonly check?: { readonly title: string; run(cluster: Cluster): Promise<void> };
-}
+import { TALLY_SCENARIOS } from './tally-scenarios.js';
 
 /** Moves the directory of a stopped node to `ID-former`, and adds the node again with an empty one. */
 async function bringBack(cluster: Cluster, id: string): Promise<void> {
@@ -139,6 +130,8 @@ export const SCENARIOS: readonly Scenario[] = [
   recovered('recovered-lock', serviceNamed('lock-tokens')),
   returned('returned-kvs', serviceNamed('kvs')),
   imported('imported-kvs', serviceNamed('kvs')),
+  ...CLUSTER_SCENARIOS,
+  ...TALLY_SCENARIOS,
   restarted('dev', ledger('dev')),
   restarted('dev-sqlite', ledger('dev', 'sqlite')),
   {

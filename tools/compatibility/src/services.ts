@@ -5,10 +5,9 @@ import path from 'node:path';
 import { prepareSqlite } from '@lolraft/tool-process-kit';
 import type { Cluster, Program } from './cluster.js';
 
+type BackupFlag = `backup-${'to' | 'every' | 'keep' | 'log-interval'}`;
 /** Flags of `serve`, without their dashes. */
-export type Flags = Readonly<
-  Partial<Record<'storage' | 'restore' | 'restore-at' | `backup-${'to' | 'every' | 'keep' | 'log-interval'}`, string>>
->;
+export type Flags = Readonly<Partial<Record<'storage' | 'bootstrap' | 'restore' | 'restore-at' | BackupFlag, string>>>;
 
 /** A service whose data directories are kept as fixtures. */
 export interface Service {
@@ -153,23 +152,23 @@ const lockTokens: Service = {
   contents: (cluster) => cluster.run('lock', ['quota', '--json']),
 };
 
-function app(name: string, program: Program, isSharded: boolean): Service {
+function app(name: string, program: Program, isSharded: boolean, ...variant: readonly string[]): Service {
   return {
     name,
     isSharded,
-    start: serve(program),
+    start: serve(program, ...variant),
     async fill(cluster) {
-      await cluster.run(program, ['write', '40']);
+      await cluster.run(program, ['write', '40', ...variant]);
     },
     async write(cluster) {
-      await cluster.run(program, ['write', '10']);
+      await cluster.run(program, ['write', '10', ...variant]);
     },
-    contents: (cluster) => cluster.run(program, ['read']),
+    contents: (cluster) => cluster.run(program, ['read', ...variant]),
   };
 }
 
 /** While this file exists, servers and clients run the first version. */
-const marker = (cluster: Cluster): string => path.join(cluster.folder, 'first-version');
+export const marker = (cluster: Cluster): string => cluster.file('first-version');
 
 /** See `fixtures/programs/declared.mjs`. */
 function declaredApp(name: string, program: Program, isSharded: boolean): Service {
@@ -237,6 +236,30 @@ function changesLedger(...variant: readonly ('keyless' | 'sqlite')[]): Service {
   };
 }
 
+export type TallyVariant = readonly ('sqlite' | 'shards' | 'versions' | 'random')[];
+
+/** See `fixtures/programs/tally.mjs`. */
+export function tally(...variant: TallyVariant): Service {
+  const service = app(['tally', ...variant].join('-'), 'tally.mjs', variant.includes('shards'), ...variant);
+  return {
+    ...service,
+    async start(cluster, options) {
+      if (variant.includes('sqlite')) await prepareSqlite();
+      await service.start(cluster, options);
+    },
+    fill: (cluster) => service.write(cluster),
+    async finish(cluster) {
+      await cluster.run('tally.mjs', ['finish', ...variant]);
+    },
+  };
+}
+
+/** See `fixtures/programs/journals.mjs`. */
+export const groups = app('groups', 'journals.mjs', false, 'groups');
+
+/** See `fixtures/programs/alarm.mjs`. Its contents are the keys of its effects. Only a backup is recorded. */
+export const overdueTimer: Service = { ...app('overdue-timer', 'alarm.mjs', false), storages: [] };
+
 /** It needs `installStarter`. */
 export const starter = app('starter', 'starter.mjs', false);
 
@@ -249,6 +272,7 @@ export const SERVICES: readonly Service[] = [
   app('class-app', 'bank.mjs', false),
   app('keyed-app', 'stock.mjs', true),
   { ...app('composed-app', 'composed.mjs', false), storages: ['rocksdb'] },
+  { ...app('raft-app', 'journals.mjs', false), backupTool: 'raftctl' },
   declaredApp('declared-app', 'shop.mjs', false),
   { ...declaredApp('declared-shards', 'shop-shards.mjs', true), storages: ['wal', 'rocksdb'] },
   declaredApp('sqlite-app', 'shop-sqlite.mjs', false),
@@ -259,6 +283,7 @@ export const SERVICES: readonly Service[] = [
   changesLedger('sqlite'),
   changesLedger('keyless'),
   changesLedger('keyless', 'sqlite'),
+  overdueTimer,
 ];
 
 export function serviceNamed(name: string): Service {
