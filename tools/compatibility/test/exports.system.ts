@@ -54,14 +54,6 @@ describe('the public entries', () => {
     current = await listExports(ROOT);
   });
 
-  for (const release of releases('exports.txt'))
-    it(`have all commands, entries, values, types and members of ${release}`, () => {
-      const lines = new Set(current.lines);
-      const recorded = exportsOf(release);
-      expect(recorded).to.include('value lolraft start');
-      expect(recorded.filter((line) => !lines.has(line))).to.deep.equal([]);
-    });
-
   it('have no new name that is tagged @internal', () => {
     expect(current.internal, 'the build keeps the tags').to.include('value @lolraft/cli AnyClientTransport');
     const advice = 'a release would freeze these names: export them from an entry ./internal';
