@@ -31,7 +31,6 @@ x-node: &node
     start_period: 60s
 
 x-settings: &settings
-  KVS_BOOTSTRAP: manual # An empty volume never creates a cluster.
   KVS_MEMBERS: n1=ws://n1:7001,n2=ws://n2:7001,n3=ws://n3:7001
   KVS_LISTEN: 0.0.0.0:7001
   # No TLS and no tokens: whatever reaches a node may do everything. So publish ports only on 127.0.0.1.

@@ -30,9 +30,7 @@ x-node: &node
     retries: 3
     start_period: 60s
 
-# With the manual bootstrap, an empty volume never creates a cluster.
 x-settings: &settings
-  LOCK_BOOTSTRAP: manual
   LOCK_MEMBERS: n1=ws://n1:7001,n2=ws://n2:7001,n3=ws://n3:7001
   LOCK_HTTP_MEMBERS: n1=http://n1:9464,n2=http://n2:9464,n3=http://n3:9464
   LOCK_LISTEN: 0.0.0.0:7001

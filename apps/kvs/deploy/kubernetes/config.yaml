@@ -1,4 +1,4 @@
-# Settings of all nodes; the members and the bootstrap are in statefulset.yaml.
+# Settings of all nodes; the members are in statefulset.yaml.
 apiVersion: v1
 kind: ConfigMap
 metadata:

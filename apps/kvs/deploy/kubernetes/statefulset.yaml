@@ -70,9 +70,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # An empty volume never creates a cluster. It is set here so that it changes together with the image.
-            - name: KVS_BOOTSTRAP
-              value: manual
             # An empty pod asks these for the cluster. That grows by `raftctl add`, not by this list or `replicas`.
             - name: KVS_MEMBERS
               value: kvs-0=ws://kvs-0.kvs-peers.$(NAMESPACE).svc:7001,kvs-1=ws://kvs-1.kvs-peers.$(NAMESPACE).svc:7001,kvs-2=ws://kvs-2.kvs-peers.$(NAMESPACE).svc:7001

@@ -70,9 +70,6 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # An empty volume never creates a cluster. It is set here so that it changes together with the image.
-            - name: LOCK_BOOTSTRAP
-              value: manual
             # An empty pod asks these for the cluster. That grows by `raftctl add`, not by this list or `replicas`.
             - name: LOCK_MEMBERS
               value: lock-0=ws://lock-0.lock-peers.$(NAMESPACE).svc:7001,lock-1=ws://lock-1.lock-peers.$(NAMESPACE).svc:7001,lock-2=ws://lock-2.lock-peers.$(NAMESPACE).svc:7001

@@ -10,6 +10,8 @@
 {{- end }}
 {{- end }}
 
+{{/* Both kinds of settings name the bootstrap, because an image of lol 0.4.0 or earlier would begin by itself. */}}
+
 {{/* The variables of kvs and lock, without their prefix. */}}
 {{- define "lol.serveSettings" -}}
 ID: $(POD)

@@ -52,7 +52,6 @@ describe('the deployment bundle', function () {
       const env = {
         ...process.env,
         RAFTCTL_ENDPOINTS: `ws://127.0.0.1:${port}`,
-        [app.variable('BOOTSTRAP')]: 'manual',
         [app.variable('ID')]: 'n1',
         [app.variable('MEMBERS')]: `n1=ws://127.0.0.1:${port}`,
         [app.variable('LISTEN')]: `${DISGUISED_LOOPBACK}:${port}`,

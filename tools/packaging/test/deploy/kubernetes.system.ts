@@ -81,7 +81,6 @@ for (const app of APPS)
       const { data } = find('ConfigMap', ours) as unknown as { readonly data: Readonly<Record<string, string>> };
       expect(container.env.map(({ name }) => name)).to.deep.equal([
         'NAMESPACE',
-        app.variable('BOOTSTRAP'),
         app.variable('MEMBERS'),
         ...(ours === 'lock' ? [app.variable('HTTP_MEMBERS'), 'NODE_OPTIONS'] : []),
         app.variable('ID'),
