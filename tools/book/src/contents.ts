@@ -120,7 +120,6 @@ export const REFERENCE: Parts = {
     'docs/reference/files.md': 'Files and variables',
     'docs/reference/membership.md': 'Members',
     'docs/reference/recovery.md': 'Recovery',
-    'docs/reference/automatic-bootstrap.md': 'Clusters without init',
     'docs/reference/switching.md': 'Switching to TLS or S3',
     'docs/reference/regions.md': 'Three regions',
     'docs/reference/archive.md': 'The archive',

@@ -309,8 +309,9 @@ describe('code in the docs', function () {
       const { outputText } = ts.transpileModule(node?.text ?? '', {
         compilerOptions: { target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.ESNext },
       });
-      const [port] = await freePorts(1);
-      writeFileSync(path.join(folder, 'program.mjs'), outputText.replaceAll('7001', String(port)));
+      const [port, http] = await freePorts(2);
+      const program = outputText.replaceAll(/7001|9464/g, (each) => String(each === '7001' ? port : http));
+      writeFileSync(path.join(folder, 'program.mjs'), program);
       writeFileSync(path.join(folder, 'counter.py'), python?.text ?? '');
       copyFileSync(path.join(root, 'packages/app-bridge/examples/python/lol_app.py'), path.join(folder, 'lol_app.py'));
       const { stdout } = await run(process.execPath, ['program.mjs'], { cwd: folder, timeout: 120_000 });

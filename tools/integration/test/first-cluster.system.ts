@@ -13,7 +13,9 @@ const PAGE = readFileSync(fileURLToPath(new URL('docs/first-cluster.md', ROOT)),
 const UNIT = readFileSync(fileURLToPath(new URL('apps/kvs/deploy/systemd/kvs.service', ROOT)), 'utf8');
 const [BOOTSTRAP = ''] = /KVS_BOOTSTRAP=\w+/.exec(UNIT) ?? [];
 
-const [SERVER = '', APP_UNIT = ''] = blocksOf('docs/first-cluster.md').map(({ text }) => text);
+const [PROGRAM = '', APP_UNIT = ''] = blocksOf('docs/first-cluster.md').map(({ text }) => text);
+/** The page's addresses make a node wait for `raftctl init`. This test moves them to loopback, where it would not. */
+const SERVER = PROGRAM.replace('await start({', "$& bootstrap: 'manual',");
 const [, APP_COMMAND = ''] = /^ExecStart=\/usr\/bin\/(.*)/m.exec(APP_UNIT) ?? [];
 
 /** Starts each node in its folder, standing in for systemd. Remaining processes end with the shell. */

@@ -128,7 +128,6 @@ describe('the files of a node', function () {
     const address = `wss://127.0.0.1:${port}`;
     const config = readFileSync(file('node.jsonc'), 'utf8')
       .replace(/"members": \{[^}]*\}/, `"members": { "n1": "${address}" }`)
-      .replace('"manual"', '"auto"')
       .replace('9464', String(http));
     writeFileSync(file('node.jsonc'), config);
     running = start(['serve', '--config', 'node.jsonc'], {});

@@ -4,7 +4,7 @@ import { transformSync } from 'esbuild';
 import { ROOT } from './binding.js';
 
 /** Of two programs with one name, the first counts. */
-export const pages = ['sqlite', 'reference/sqlite', 'reference/calls', 'reference/automatic-bootstrap']
+export const pages = ['sqlite', 'reference/sqlite', 'reference/calls']
   .map((page) => readFileSync(`${ROOT}docs/${page}.md`, 'utf8'))
   .join('');
 

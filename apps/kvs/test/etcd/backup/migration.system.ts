@@ -86,7 +86,8 @@ describe('a move from etcd to kvs', () => {
     ({ endpoints } = await cluster.add('n0', 'n1', 'n2'));
     for (const { id, httpPort } of cluster.nodes) {
       const variables = { ID: id, MEMBERS: cluster.members, DATA: id, LISTEN: `127.0.0.1:${httpPort}` };
-      await cluster.launch(id, ['sh', ...shell(SERVE, variables)]);
+      // On loopback, the members would begin an empty cluster before the import.
+      await cluster.launch(id, ['sh', ...shell(`export KVS_BOOTSTRAP=manual\n${SERVE}`, variables)]);
     }
     const init = shell(INIT, { MEMBER: cluster.node('n0').address });
     await until(() => promisify(execFile)('sh', init).then(Boolean, () => false), 'all members run');
