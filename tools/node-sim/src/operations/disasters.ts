@@ -7,17 +7,17 @@ import { FAULTS } from './faults.js';
 import { StagingFaults } from './staging-faults.js';
 import type { Action, Production } from './production.js';
 
-/** Without the manual bootstrap, an empty member must not begin a cluster. */
+/** The member returns with its usual options. Only `restore` is removed, as the manual says. */
 export function loseDisk({ cluster }: Production, id: string): void {
   cluster.machine(id).wipe();
-  if (cluster.settings.bootstrap === 'auto') cluster.joining.add(id);
+  cluster.settings = { ...cluster.settings, restore: undefined };
 }
 
 async function renew(production: Production, id: string): Promise<void> {
   const { cluster, world, service } = production;
   await production.awaitHealth();
   loseDisk(production, id);
-  // A member that is renewed by hand must start after the command, or it is refused.
+  // A member that is renewed by hand starts after the command, or the leader would renew it first.
   const byHand = cluster.settings.bootstrap === 'auto' && !service.hasShards;
   const boot = world.sleep(byHand ? 5_000 : 0).then(() => cluster.boot());
   await Promise.all([boot, byHand && insist(cluster, 'renew', id, '--yes')]);
@@ -61,7 +61,7 @@ function restoreBy(method: RestoreMethod): Action {
 }
 
 /** Continues from one survivor. It must keep the writes up to `time`. After a refusal, the archive is restored. */
-async function recover(production: Production, survivor: string, time: number, isStale: boolean): Promise<void> {
+export async function recover(production: Production, survivor: string, time: number, isStale: boolean): Promise<void> {
   const { cluster, world, writes } = production;
   const lost = cluster.ids.filter((id) => id !== survivor);
   production.stopLoad();
