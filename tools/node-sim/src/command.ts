@@ -16,6 +16,8 @@ const { values } = parseArgs({
     service: text,
     fault: text,
     listing: text,
+    bootstrap: text,
+    archive: text,
     actions: text,
   },
 });

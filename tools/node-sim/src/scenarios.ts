@@ -10,6 +10,7 @@ import { simulateOperations } from './operations/simulate.js';
 import { simulateStaged } from './operations/staged.js';
 import { simulateWeeks } from './operations/weeks.js';
 import { simulateReplicas } from './replicas/simulate.js';
+import { simulateSilence } from './silence/simulate.js';
 import type { World } from './world/world.js';
 
 /** `share` is the relative number of seeds. A change of a share changes what each seed chooses. */
@@ -27,4 +28,5 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   chores: { share: 0, run: simulateChores },
   groups: { share: 0, run: simulateGroups },
   staged: { share: 0, run: simulateStaged },
+  silence: { share: 0, run: simulateSilence },
 };

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { LockError } from '@lolraft/lock-client';
-import type { Client, Contents, Service } from '../services/service.js';
+import type { Client, ClientTarget, Contents, Service } from '../services/service.js';
 import { Cluster, type ClusterSettings } from '../world/cluster.js';
 import { insist } from '../world/raftctl.js';
 import { drill, followAdvice, verifyArchive } from '../world/runbooks.js';
@@ -32,9 +32,9 @@ export class Production {
   }
 
   /** Uses a client in a process of its own. */
-  async withClient<T>(use: (client: Client) => T | Promise<T>, cluster = this.cluster): Promise<T> {
+  async withClient<T>(use: (client: Client) => T | Promise<T>, target: ClientTarget = this.cluster): Promise<T> {
     const process = new WorldProcess(this.world);
-    return await process.run(() => use(this.service.connect(cluster))).finally(() => process.kill());
+    return await process.run(() => use(this.service.connect(target))).finally(() => process.kill());
   }
 
   /** Returns whether it was acknowledged. */

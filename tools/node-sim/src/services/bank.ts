@@ -2,11 +2,11 @@ import type { DeclaredApp, EffectRun } from '@lolraft/app';
 import { shardApp } from '@lolraft/sharding/declared';
 import { SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { connect, start } from 'lolraft';
-import type { Cluster, Launch } from '../world/cluster.js';
+import type { Launch } from '../world/cluster.js';
 import { startOptions } from '../world/launch.js';
 import { attempt, Violation, type World } from '../world/world.js';
 import { type Account, type BankBuild, bankApp, type Order } from './bank-app.js';
-import { type Client, type Contents, KEYS, keyOf, type Service } from './service.js';
+import { type Client, type ClientTarget, type Contents, KEYS, keyOf, type Service } from './service.js';
 
 /** What the clients and nodes have in common, with and without shards. */
 interface Calls {
@@ -69,7 +69,7 @@ export class Bank implements Service {
     this.#effects.set(key, input);
   }
 
-  calls({ endpoints, settings }: Cluster): Calls {
+  calls({ endpoints, settings }: ClientTarget): Calls {
     const app = bankApp({ ...this.build, version: 1 }, this.inSqlite);
     const options = { cluster: settings.name, log: (line: string) => this.#world.log(line) };
     return (this.hasShards
@@ -77,9 +77,9 @@ export class Bank implements Service {
       : connect(app, endpoints, options)) as unknown as Calls;
   }
 
-  connect(cluster: Cluster): Client {
+  connect(target: ClientTarget): Client {
     const world = this.#world;
-    const calls = this.calls(cluster);
+    const calls = this.calls(target);
     const accounts = (): Promise<Account[]> => Promise.all(KEYS.map((account) => calls.queries.account({ account })));
     return {
       write: async (id) => {
@@ -93,7 +93,9 @@ export class Bank implements Service {
         await world.until('the effects end', async () => (await attempt(calls.status()))?.effects === 0, 10 * 60_000);
         const total = (await accounts()).reduce((sum, { balance }) => sum + balance, 0);
         if (total !== 0)
-          throw new Violation(`wrong total: ${cluster.label} is off by ${total}, and has no pending effect`);
+          throw new Violation(
+            `wrong total: the cluster at ${target.endpoints[0]} is off by ${total}, and has no pending effect`,
+          );
       },
     };
   }

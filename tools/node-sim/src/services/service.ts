@@ -12,6 +12,9 @@ export interface Client {
   audit?(): Promise<void>;
 }
 
+/** A cluster, or some of its nodes. */
+export type ClientTarget = Pick<Cluster, 'endpoints' | 'settings'>;
+
 /** An app, as a set of writes that must survive. */
 export interface Service {
   readonly hasShards: boolean;
@@ -19,7 +22,7 @@ export interface Service {
   readonly mayDiffer: boolean;
   readonly launch: Launch;
   /** The client belongs to the calling process. */
-  connect(cluster: Cluster): Client;
+  connect(target: ClientTarget): Client;
 }
 
 /** Shards are split at some of `SPLIT_KEYS`. */

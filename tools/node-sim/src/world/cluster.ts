@@ -10,9 +10,10 @@ export const MAX_NODES = 5;
 /** The options that all members share. Times are in milliseconds. */
 export interface ClusterSettings {
   readonly name: string;
-  /** The number of initial members. */
+  /** The number of listed members. */
   readonly size: number;
-  readonly bootstrap: 'auto' | 'manual';
+  /** Undefined leaves the option out. That means `manual`, because no simulated address is on loopback. */
+  readonly bootstrap: 'auto' | 'manual' | undefined;
   /** Part of the addresses. With the same one, the automatic bootstrap derives the same id. Default: a new one. */
   readonly domain?: string | undefined;
   readonly network?: Partial<NetworkSettings> | undefined;
@@ -63,8 +64,6 @@ export class Cluster<N extends RunningNode = RunningNode> {
   readonly label: string;
   readonly network: SimNetwork;
   readonly machines: readonly Machine[];
-  /** The initial members. */
-  readonly ids: readonly string[];
   /** The nodes whose start has ended. */
   readonly nodes = new Map<string, N>();
   /** The nodes that start with the option `join`. */
@@ -87,8 +86,12 @@ export class Cluster<N extends RunningNode = RunningNode> {
     this.staging = new Staging(world);
     this.network = new SimNetwork(world.kernel, ids, { ...QUIET_NETWORK, ...settings.network });
     this.machines = ids.map((_, index) => new Machine(world, this.network, index, { owner, domain }));
-    this.ids = ids.slice(0, settings.size);
     world.log(`${owner} is ${JSON.stringify(settings)}`);
+  }
+
+  /** The listed members. */
+  get ids(): readonly string[] {
+    return this.machines.slice(0, this.settings.size).map(({ id }) => id);
   }
 
   get endpoints(): string[] {
@@ -122,6 +125,7 @@ export class Cluster<N extends RunningNode = RunningNode> {
     const members = Object.fromEntries(this.ids.map((each) => [each, this.machine(each).address]));
     const log = (line: string): void => {
       this.lines.push(line);
+      process.lines.push(line);
       this.world.log(`${this.label}.${id}: ${line}`);
     };
     process.cleanups.add(() => {

@@ -23,7 +23,6 @@ export function startOptions(settings: NodeSettings): Omit<NodeOptions, 'service
     address,
     folder,
     members,
-    bootstrap,
     join,
     drill,
     log,
@@ -34,6 +33,7 @@ export function startOptions(settings: NodeSettings): Omit<NodeOptions, 'service
     consensus: CONSENSUS,
     compaction: compactionOf(settings),
     backup: backup && { ...backup, to: new S3Archive() },
+    ...(bootstrap !== undefined && { bootstrap }),
     ...(clusterId !== undefined && { clusterId }),
     ...(restore !== undefined && {
       restore: typeof restore === 'string' ? restore : { ...restore, from: new S3Archive() },

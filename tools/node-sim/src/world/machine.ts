@@ -55,6 +55,8 @@ export class Machine {
 /** One run of a node. Its end is a power loss, which may lose the writes in flight. */
 export class NodeProcess extends WorldProcess {
   readonly machine: Machine;
+  /** What it has logged. */
+  readonly lines: string[] = [];
   /** The kernel's time at which the last blocking call returns. */
   busyUntil = 0;
 

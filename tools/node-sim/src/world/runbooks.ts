@@ -13,7 +13,7 @@ const SKIP_ROUNDS: readonly number[] = [2, 5, 8];
 
 export async function create(cluster: Cluster): Promise<void> {
   cluster.boot();
-  if (cluster.settings.bootstrap === 'manual') await insist(cluster, 'init');
+  if (cluster.settings.bootstrap !== 'auto') await insist(cluster, 'init');
   await cluster.world.until('all members start', () => cluster.nodes.size === cluster.ids.length);
 }
 
@@ -137,7 +137,7 @@ async function tryRestore(cluster: Cluster, method: RestoreMethod, point: Restor
       throw error;
     },
   );
-  if (settings.bootstrap === 'manual' && method !== 'ifEmpty') {
+  if (settings.bootstrap !== 'auto' && method !== 'ifEmpty') {
     const refusal = await Promise.race([started, world.sleep(1_000)]);
     if (refusal !== undefined) return refusal;
     const { ok, notes } = await raftctl(

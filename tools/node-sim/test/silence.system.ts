@@ -1,0 +1,23 @@
+import { describe, it } from 'mocha';
+import { expectToPass } from './support/command.js';
+
+describe('empty members in the simulation', function () {
+  this.timeout(300_000);
+
+  it('begin a new cluster only once their archive was read or skipped', () => {
+    expectToPass('--scenario silence --seeds 3,8', { firstStart: 2, 'unreadable archive': 2, 'refused init': 2 });
+  });
+
+  it('begin no second cluster while the members with the data are silent', () => {
+    const least = { someDisks: 3, longerList: 1, '2 lost': 1, 'refused init with the flag': 4 };
+    expectToPass('--scenario silence --seeds 5,9,10,11', least);
+  });
+
+  it('wait for the backup after all disks are lost', () => {
+    expectToPass('--scenario silence --seeds 2,4,12,14', { allDisks: 2, lateBackup: 2, 'unreadable archive': 1 });
+  });
+
+  it("restore one member's file, although the archive of the others has a backup", () => {
+    expectToPass('--scenario silence --seeds 32', { lateBackup: 1 });
+  });
+});
