@@ -54,7 +54,10 @@ async function someDisks(run: Run): Promise<void> {
   await run.expectNoBootstrap(lost);
   if (world.random.chance(0.5)) world.bucket.fault = undefined;
   await run.endSilence();
-  if (survivor === undefined) return await emptyBlockedMembers(run, lost);
+  if (survivor === undefined) {
+    await emptyBlockedMembers(run, lost);
+    return;
+  }
   await run.expectNoBootstrap(lost);
   world.bucket.fault = undefined;
   await recover(production, survivor, Infinity, false);
