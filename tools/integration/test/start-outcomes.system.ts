@@ -115,8 +115,7 @@ function byServe({ id, folder, members, options, file, archive, ownId, hasPeer, 
 /** The log line after which a node does nothing more by itself. */
 function lastWords(options: Options): RegExp {
   if (options === 'restoreIfEmpty') return /this node waits to create its cluster/;
-  if (options === 'oneTransport') return /so no empty cluster is created/;
-  return /no member has a cluster yet|this node waits for a member|damaged-directory/;
+  return /this node waits for its cluster|so no empty cluster is created/;
 }
 
 for (const [name, launch, allOptions] of [
