@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { raceAbort } from '../../src/internal/abort.js';
-import { IdentityMismatchError, UnavailableError } from '../../src/model/errors.js';
+import { IdentityMismatchError, RaftError, UnavailableError } from '../../src/model/errors.js';
 import { clusterId, DEFAULT_GROUP } from '../../src/model/ids.js';
 import { type InitOptions, waitForInit } from '../../src/node/bootstrap/init.js';
 import type { InitHooks } from '../../src/node/bootstrap/init-hooks.js';
@@ -69,7 +69,7 @@ describe('init, with members that have archives', () => {
     await clock.advance(1);
     const result = requestInit(connect('mem:a'), {}, request).then(
       () => CREATED,
-      ({ code, message }: UnavailableError) => `${code}: ${message}`,
+      (error: unknown) => (error instanceof RaftError ? `${error.code}: ${error.message}` : String(error)),
     );
     await clock.settle();
     await clock.advance(30_000);

@@ -219,6 +219,17 @@ describe('election', () => {
     expect(net.node('a').state).to.include({ role: 'preCandidate', term: 3 });
   });
 
+  it('lets exactly one of two pre-candidates with equal logs go on, if their requests cross', () => {
+    const net = new Net(['a', 'b', 'c'], { unbound: [] });
+    net.crash('c');
+    net.settle();
+    net.now += 5_000;
+    for (const id of ['a', 'b']) net.step(id, { type: 'tick', now: net.now });
+    expect(['a', 'b'].map((id) => net.node(id).state.role)).to.deep.equal(['preCandidate', 'preCandidate']);
+    net.settle();
+    expect(net.leaders().map(({ state }) => state.term)).to.deep.equal([1]);
+  });
+
   it('E5: any connected majority elects a leader, whatever the terms of its members', () => {
     for (const terms of [
       [1, 5],
