@@ -23,6 +23,7 @@ import {
   type WriteOptions,
 } from '@lolraft/raft-core';
 import { SimCalls, type CallEnd, type SimCall, type SessionWrite } from './workload/calls.js';
+import { BootstrapChecker } from './checks/bootstrap-checker.js';
 import { checkStored, checkTruncation } from './checks/disk-checks.js';
 import { Ledger } from './checks/ledger.js';
 import { RestChecker } from './checks/rest-checker.js';
@@ -205,6 +206,7 @@ export class BaseSimCluster {
   #watchWire(): void {
     const byId = new Map(this.nodes.map((node) => [node.id, node]));
     const repairs = new RepairChecker();
+    const bootstraps = new BootstrapChecker();
     this.network.onSend = (station, to, { group: name, message }) => {
       // These messages carry no term or log position.
       if (message.type === 'hostBeat' || message.type === 'peerRequest' || message.type === 'peerResponse') return;
@@ -212,8 +214,11 @@ export class BaseSimCluster {
       const { group } = route;
       const found = this.#byGroup.get(group);
       const node = this.nodes[station.index];
+      const isInside = node?.process === station.process;
+      if (found !== undefined && message.type === 'preVoteReply' && message.granted)
+        bootstraps.granted(found.ledger, station.identity.node, to, isInside ? node.disk.group(group) : undefined);
       // An `OutsideHost` has checks of its own.
-      if (node?.process !== station.process) return;
+      if (!isInside) return;
       if (found === undefined) {
         this.kernel.violate('groups apart', `a message of group ${group} from ${station.identity.node}`);
         return;
@@ -228,6 +233,8 @@ export class BaseSimCluster {
         image: node.disk.replica(group, route.from),
         state: node.stateOf(found.i, route.from),
       };
+      if (message.type === 'voteRequest' && sender.state !== undefined)
+        bootstraps.campaigns(found.ledger, sender.state);
       const target = byId.get(to);
       if (target?.hasOldCopy === true)
         checkOldCopyIgnored(found.ledger, node.id, to, message, target.disk.group(group));

@@ -29,6 +29,8 @@ export interface OutsideOptions {
   readonly snapshots?: SimSnapshotStorage;
   /** The index of its address on the network. */
   readonly address: number;
+  /** Default: as the node's next start. */
+  readonly begins?: SimNode['begins'];
   /** Wraps the handlers of the host, to see what its transport reports. */
   readonly observe?: (handlers: TransportHandlers) => TransportHandlers;
 }
@@ -47,7 +49,7 @@ export class OutsideHost {
   startError: unknown;
 
   constructor({ kernel, network, ledgers }: SimCluster, node: SimNode, options: OutsideOptions) {
-    const { disk, snapshots, address, observe } = options;
+    const { disk, snapshots, address, begins, observe } = options;
     const process = new SimProcess(kernel, { turnMin: 0, turnMax: 0 });
     const transport = new SimTransport(
       network,
@@ -69,7 +71,10 @@ export class OutsideHost {
     kernel.stir();
     RaftHost.start(
       {
-        ...node.usualOptions(ledgers.map(() => new SimApp(UNWATCHED, 0))),
+        ...node.usualOptions(
+          ledgers.map(() => new SimApp(UNWATCHED, 0)),
+          begins,
+        ),
         transport,
         storage: new SimStorage(kernel, disk, process),
         clock: this.#clock,

@@ -7,6 +7,7 @@ import { DiskLosses } from './actors/disk-losses.js';
 import { drawScenario } from './scenarios/draw-scenario.js';
 import { Duplicates } from './actors/duplicates.js';
 import { DurableRun } from './durable/durable-run.js';
+import { startOnEmptyDisks } from './actors/empty-starts.js';
 import { ForcedRecoveryCheck } from './checks/forced-recovery.js';
 import { Growth } from './actors/growth.js';
 import { checkBootstrap, checkFailover, checkLiveness } from './checks/liveness.js';
@@ -142,13 +143,13 @@ function startAtFailover(cluster: SimCluster, late: SimNode[]): void {
     for (const each of late.splice(0))
       cluster.kernel.after(0, () => {
         each.start();
-        connectOnceBound(cluster, each, group);
+        connectOnceSeated(cluster, each, group);
       });
   };
 }
 
-/** Heals the links of a late member as soon as it is bound, so that it meets a former leader that is still cut off. */
-function connectOnceBound(cluster: SimCluster, node: SimNode, group: number): void {
+/** Heals the links of a late member once it has a seat, so that it meets a former leader that is still cut off. */
+function connectOnceSeated(cluster: SimCluster, node: SimNode, group: number): void {
   const { kernel, network, consensus } = cluster;
   const deadline = kernel.now + consensus.electionTimeoutMax;
   const poll = (): void => {
@@ -168,6 +169,10 @@ async function checkRecovered(cluster: SimCluster, scenario: Scenario, groups: N
   const absent = scenario.newGroups?.absent;
   if (groups !== undefined && absent !== undefined && isSound()) {
     await checkBootstrap(cluster, groups, absent);
+    if (isSound()) await checkLiveness(cluster);
+  }
+  if (scenario.emptyStarts !== undefined && isSound()) {
+    await startOnEmptyDisks(cluster, scenario.nodes, scenario.emptyStarts);
     if (isSound()) await checkLiveness(cluster);
   }
   if (scenario.reserve !== undefined && isSound()) await checkReserve(cluster);

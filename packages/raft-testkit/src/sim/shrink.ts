@@ -26,6 +26,7 @@ function reductions(from: Scenario): Reduction[] {
     { what: 'no disk losses', apply: ({ losses: _, ...s }) => s },
     { what: 'no added nodes', apply: ({ growth: _, ...s }) => s },
     { what: 'members that start together', apply: ({ lateStart: _, ...s }) => s },
+    { what: 'no starts on empty disks', apply: ({ emptyStarts: _, ...s }) => s },
     { what: 'no new groups', apply: ({ newGroups: _, ...s }) => s },
     { what: 'no second processes', apply: ({ duplicates: _, ...s }) => s },
     { what: 'automatic bootstrap', apply: ({ explicitBootstrap: _, ...s }) => s },

@@ -267,15 +267,15 @@ export class SimNode {
   }
 
   /** @internal The options that every process of this node is started with, except for its adapters. */
-  usualOptions(apps: readonly RaftApp[]): Omit<HostOptions, 'transport' | 'storage'> {
+  usualOptions(apps: readonly RaftApp[], begins = this.begins): Omit<HostOptions, 'transport' | 'storage'> {
     const { ledgers, members, initialGroups = ledgers.length } = this.#deps;
     const { consensus, groups: settings, limits } = this.settings;
     const groups = apps.map((app, i) => [(ledgers[i] as Ledger).group, { app }] as const);
     return {
       id: this.id,
       cluster: { name: 'sim', token: '' },
-      initial: this.begins === 'founds' ? 'new' : 'existing',
-      members: (this.begins === 'founds' ? this.bootstrapRecord : undefined) ?? members,
+      initial: begins === 'founds' ? 'new' : 'existing',
+      members: (begins === 'founds' ? this.bootstrapRecord : undefined) ?? members,
       groups: Object.fromEntries(groups.slice(0, initialGroups)),
       storedGroups: (id) => groups.find(([group]) => group === id)?.[1],
       // A build without quiescence is older than the comparison too.

@@ -45,10 +45,16 @@ const CASES: readonly (readonly [title: string, seeds: readonly number[], scenar
   ['a copy of a running node stops, and the original goes on', [1, 2], { duplicates: { every: TIMEOUT, copies: 1 } }],
   ['no peer drops a node for an empty twin', [1], { duplicates: { every: TIMEOUT, copies: 0 } }],
   [
-    'a majority bootstraps a group while another member restarts in a loop',
+    'a majority with a record begins a group while another member restarts in a loop',
+    [1, 2],
+    { duration: TIMEOUT, explicitBootstrap: 3, newGroups: { count: 0, members: 3, absent: 'restarting' } },
+  ],
+  [
+    'a group without a record waits for a member that restarts in a loop',
     [1, 2],
     { duration: TIMEOUT, newGroups: { count: 0, members: 3, absent: 'restarting' } },
   ],
+  ['two empty members begin no second cluster beside a silent third', [1, 2], { emptyStarts: 2 }],
   [
     'a learner of a quiescent group gives up a dead leader',
     [1, 2],
@@ -59,6 +65,7 @@ const CASES: readonly (readonly [title: string, seeds: readonly number[], scenar
     [6],
     {
       lateStart: { nodes: 1, delay: 40_000, atFailover: true },
+      explicitBootstrap: 3,
       duration: 12_000,
       faultsFrom: 7_000,
       ...faults({ crash: 1 }, 1_000),

@@ -20,15 +20,16 @@ export function bootstrapRecordOf(nodes: readonly SimNode[]): MemberOption[] {
 export class NewGroups {
   /** A host that creates no group for now. */
   absent: SimNode | undefined;
+  /** Whether the groups get bootstrap records. */
+  readonly hasRecords: boolean;
   readonly #cluster: SimCluster;
   readonly #random: SimRandom;
-  readonly #isExplicit: boolean;
   readonly #groups: NewGroup[] = [];
 
   constructor(cluster: SimCluster, { newGroups, duration, explicitBootstrap }: Scenario) {
     this.#cluster = cluster;
     this.#random = cluster.kernel.random.fork();
-    this.#isExplicit = explicitBootstrap !== undefined;
+    this.hasRecords = explicitBootstrap !== undefined;
     for (let i = 0; i < (newGroups?.count ?? 0); i++) {
       cluster.kernel.after(this.#random.between(0, duration * 0.7), () => {
         // A lost disk is replaced in the groups that existed at the loss.
@@ -50,19 +51,24 @@ export class NewGroups {
   add(nodes: readonly SimNode[]): number {
     const index = this.#cluster.addLedger();
     const record = bootstrapRecordOf(nodes);
-    const members = this.#isExplicit ? record : record.map(({ id, address }) => ({ id, address }));
+    const members = this.hasRecords ? record : record.map(({ id, address }) => ({ id, address }));
     this.#groups.push({ index, members, stores: new Map(nodes.map((node) => [node, node.disk.store])) });
     return index;
+  }
+
+  /** A group without a record needs all its members, so one with a new disk takes part until there is a leader. */
+  #bootstraps(node: SimNode, { index, stores }: NewGroup): boolean {
+    if (stores.get(node) === node.disk.store) return true;
+    return !this.hasRecords && stores.has(node) && this.#cluster.ledger(index).newestLeadership === 0;
   }
 
   #reconcileLater(node: SimNode): void {
     const { kernel, consensus } = this.#cluster;
     kernel.after(this.#random.between(0, consensus.electionTimeoutMin), () => {
-      for (const { index, members, stores } of node === this.absent ? [] : this.#groups)
-        node.createGroup(
-          index,
-          stores.get(node) === node.disk.store ? { initial: 'new', members } : { initial: 'existing' },
-        );
+      for (const group of node === this.absent ? [] : this.#groups) {
+        const { index, members } = group;
+        node.createGroup(index, this.#bootstraps(node, group) ? { initial: 'new', members } : { initial: 'existing' });
+      }
       this.#reconcileLater(node);
     });
   }

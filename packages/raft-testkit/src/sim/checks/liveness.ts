@@ -63,8 +63,8 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
 }
 
 /**
- * A majority of the initial members bootstraps a new group in bounded time, while another one is down or restarts in a
- * loop. That one is running again at the end.
+ * Creates a group while one of its members is down or restarts in a loop. With a bootstrap record, the others serve in
+ * bounded time. Without one, they elect no leader. The member is running again at the end.
  */
 export async function checkBootstrap(
   cluster: SimCluster,
@@ -87,10 +87,15 @@ export async function checkBootstrap(
   if (absent === 'restarting') restartLater();
   const group = groups.add(members);
   const time = recoveryTime(cluster);
-  if (!(await serve(cluster, group, cluster.now + time)))
-    cluster
-      .ledger(group)
-      .violate('bootstrap', `does not serve ${time.toFixed(0)} ms after its creation, while ${node.id} is ${absent}`);
+  const ledger = cluster.ledger(group);
+  if (!groups.hasRecords) {
+    if (await cluster.kernel.run(() => ledger.newestLeadership > 0, cluster.now + time / 2))
+      ledger.violate('bootstrap', `has a leader without a record, while ${node.id} is ${absent}`);
+  } else if (!(await serve(cluster, group, cluster.now + time)))
+    ledger.violate(
+      'bootstrap',
+      `does not serve ${time.toFixed(0)} ms after its creation, while ${node.id} is ${absent}`,
+    );
   groups.absent = undefined;
   node.start();
 }

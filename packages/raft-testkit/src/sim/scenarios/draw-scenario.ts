@@ -25,7 +25,15 @@ export function drawScenario(random: SimRandom, fixedNodes?: number): Scenario {
   ]);
   const focused = focus(basic, random);
   const scenario = fixedNodes === undefined || focused.nodes === fixedNodes ? focused : basic;
-  return withForcedRecovery(withEmptyReturns(withCommonOptions(scenario, random), random), random);
+  const complete = withForcedRecovery(withEmptyReturns(withCommonOptions(scenario, random), random), random);
+  return withEmptyStarts(complete, random);
+}
+
+/** An empty duplicate would rightly say that its silent original is empty. */
+function withEmptyStarts(scenario: Scenario, random: SimRandom): Scenario {
+  const { nodes, groups, duplicates } = scenario;
+  if (nodes === 1 || groups > 5 || duplicates !== undefined || !random.chance(0.3)) return scenario;
+  return { ...scenario, emptyStarts: random.pick([nodes - 1, 1 + random.int(nodes - 1)]) };
 }
 
 /** Older builds know no eras. */
@@ -128,13 +136,14 @@ function newGroups(scenario: Scenario, random: SimRandom): Scenario {
   };
 }
 
-/** A short run in which a minority starts late, and the first leaders fail. */
+/** A short run in which a minority starts late, and the first leaders fail. Only a record lets the others begin. */
 function lateMembers(scenario: Scenario, random: SimRandom): Scenario {
   const nodes = random.pick([3, 5]);
   const timeout = scenario.consensus.electionTimeoutMin;
   return {
     ...withNodes(scenario, nodes),
     lateStart: { nodes: 1 + random.int((nodes - 1) / 2), delay: timeout * random.pick([5, 20, 30]) },
+    ...(random.chance(0.5) && { explicitBootstrap: nodes }),
     duration: timeout * random.between(20, 35),
     faultEvery: timeout * random.pick([1, 2, 6]),
     electionFaults: random.pick([0.1, 0.3, 0.6]),
@@ -150,12 +159,12 @@ function lateMemberAtFailover(scenario: Scenario): Scenario {
     ...plain,
     groups: 1,
     lateStart: { nodes: 1, delay: timeout * 60, atFailover: true },
-    // The successor has to bind the late member before the former leader steps down.
+    explicitBootstrap: 5,
+    // The successor has to seat the late member before the former leader steps down.
     network: QUIET_NETWORK,
     disk: QUICK_DISK,
-    duration: timeout * 28,
-    // A majority waits ten election timeouts for the late member.
-    faultsFrom: timeout * 18,
+    duration: timeout * 18,
+    faultsFrom: timeout * 8,
     faultEvery: timeout,
     faults: { ...NO_FAULTS, cutNode: 1 },
     electionFaults: 0,

@@ -195,6 +195,8 @@ export interface Scenario {
    * bootstrap is automatic.
    */
   readonly explicitBootstrap?: number;
+  /** How many initial members, but not all, start on empty disks after the faults, while the rest is down. */
+  readonly emptyStarts?: number;
   /** Whether a leader's host dies at the very end. Each group that keeps a majority must then serve again. */
   readonly failover?: boolean;
   /** Whether a minority is recovered by force after all other checks (rule 26). Only for one group. */

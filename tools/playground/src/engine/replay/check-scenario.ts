@@ -14,6 +14,7 @@ const RANGES: Readonly<Record<string, readonly [min: number, max: number]>> = {
   'growth.voters': [0, 8],
   'growth.learners': [0, 8],
   'newGroups.count': [0, 128],
+  emptyStarts: [0, 8],
   'losses.failedStarts': [0, 100],
   'sessions.attempts': [0, 100],
 };
