@@ -104,6 +104,7 @@ const GRPC: readonly Stage[] = [
 /** The tests to run for the mutants of each project, cheapest effective ones first. */
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-core': [
+    { project: 'packages/raft-core', only: /^node\/init-archives\b/, sources: /\/bootstrap\/init/ },
     { project: 'tools/integration', only: /^erasure\.system/, sources: /\/erasure/ },
     { project: 'packages/app', only: /^changes\b/, sources: /\/evaluation/ },
     { project: 'tools/node-sim', only: /^bootstrap\b/, sources: /\/bootstrap\/(init|sent-backup)/ },

@@ -23,8 +23,8 @@ export const ELECTION: readonly Mutant[] = [
     'own-vote-counts-before-it-is-durable',
     'rule 1',
     'election/election',
-    's.ownVoteAfter = s.adoptTerm(proposed?.term ?? s.term + 1, s.identity.node);',
-    "s.adoptTerm(proposed?.term ?? s.term + 1, s.identity.node);\n  s.votes = VOTES.with(s.votes, s.identity.node, true);\n  if (tally(s.configuration, s.votes) === 'won') {\n    becomeLeader(s);\n    return;\n  }",
+    's.ownVoteAfter = s.adoptTerm(s.term + 1, s.identity.node);',
+    "s.adoptTerm(s.term + 1, s.identity.node);\n  s.votes = VOTES.with(s.votes, s.identity.node, true);\n  if (tally(s.configuration, s.votes) === 'won') {\n    becomeLeader(s);\n    return;\n  }",
   ),
   one(
     'stepping-down-clears-the-vote',

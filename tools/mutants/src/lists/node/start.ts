@@ -3,35 +3,14 @@ import { mutantsOf, type Mutant } from '../../mutant.js';
 const node = mutantsOf('packages/lolraft/src/node');
 const bootstrap = mutantsOf('packages/raft-core/src/node/bootstrap');
 
-/** Faults of how `start` finds the cluster of a node. */
+/** Faults of how a node finds or begins its cluster. */
 export const START: readonly Mutant[] = [
-  node(
-    'an-app-with-the-manual-bootstrap-does-not-wait',
-    'rule 21: with the manual bootstrap, an empty folder creates no cluster',
-    'identity',
-    '!isUsed ? undefined : this.#existing(identity.cluster);',
-    '!isUsed ? this.#asConfigured() : this.#existing(identity.cluster);',
-  ),
-  node(
-    'a-waiting-app-joins-the-cluster-of-another-app',
-    'rule 19: a node takes part only in its own cluster',
-    'identity',
-    'if (clusterName === this.name ||',
-    'if (clusterName !== undefined ||',
-  ),
   mutantsOf('packages/raft-client/src')(
     'a-host-of-shards-calls-another-cluster',
     'rule 19: a node takes part only in its own cluster',
     'identity',
     'if (found === id)',
     "if (found !== '')",
-  ),
-  node(
-    'a-folder-opens-under-any-cluster-name',
-    'rule 19: a node takes part only in its own cluster',
-    'folder-name',
-    'if (text.trim() !== name)',
-    "if (text.trim() === '')",
   ),
   node(
     'a-normal-start-opens-a-development-folder',
@@ -47,13 +26,6 @@ export const START: readonly Mutant[] = [
     'if (names.length > 0)',
     'if (names.length < 0)',
   ),
-  mutantsOf('packages/lolraft/src/node')(
-    'the-only-node-with-data-leaves-new-members-to-bootstrap',
-    'rule 21',
-    'identity',
-    'return hasSameName ? added : undefined;',
-    'return hasSameName ? undefined : added;',
-  ),
   bootstrap(
     'a-store-with-removed-groups-begins-a-cluster',
     'rule 21',
@@ -65,7 +37,91 @@ export const START: readonly Mutant[] = [
     'the-plan-ignores-a-backup-in-the-archive',
     'rule 21',
     'start-plan',
-    "return archive === 'backup' ? { type: 'wait', reason: 'backup' } : { type: 'create', membership };",
-    "return { type: 'create', membership };",
+    "(archive ?? 'nothing') === 'nothing'",
+    "archive !== 'unreadable'",
+  ),
+  bootstrap(
+    'the-plan-ignores-an-unreadable-archive',
+    'rule 21',
+    'start-plan',
+    "(archive ?? 'nothing') === 'nothing'",
+    "archive !== 'backup'",
+  ),
+  bootstrap(
+    'the-manual-bootstrap-does-not-wait',
+    'rule 21: with the manual bootstrap, an empty folder creates no cluster',
+    'start-plan',
+    "if (rule.bootstrap === 'auto') return planAutomaticStart(facts);",
+    'if (rule.derivedFrom !== undefined) return planAutomaticStart(facts);',
+  ),
+  bootstrap(
+    'the-plan-begins-beside-another-cluster',
+    'rule 21',
+    'start-plan',
+    'peers.find(({ clusterId }) => clusterId !== derivedId(rule));',
+    "peers.find(({ clusterId }) => clusterId === '');",
+  ),
+  bootstrap(
+    'the-plan-joins-a-cluster-that-has-not-begun',
+    'rule 21',
+    'start-plan',
+    'peers.filter(({ hasBootstrapped }) => hasBootstrapped)',
+    'peers',
+  ),
+  bootstrap(
+    'the-plan-joins-a-cluster-of-another-token',
+    'rule 19: a node takes part only in its own cluster',
+    'start-plan',
+    'hasToken || name === undefined',
+    "(hasToken && name === '') || name === undefined",
+  ),
+  bootstrap(
+    'the-plan-joins-the-cluster-of-another-app',
+    'rule 19: a node takes part only in its own cluster',
+    'start-plan',
+    '|| clusterName === name ||',
+    '|| clusterName !== undefined ||',
+  ),
+  bootstrap(
+    'a-folder-opens-under-any-cluster-name',
+    'rule 19: a node takes part only in its own cluster',
+    'start-plan',
+    'storedName !== undefined && storedName !== name',
+    "storedName === '' && storedName !== name",
+  ),
+  bootstrap(
+    'init-checks-only-its-own-archive',
+    'rule 27',
+    'init',
+    'node.id === id && node.hasArchive === true',
+    'node.id === id && node.hasArchive === false',
+  ),
+  bootstrap(
+    'init-checks-only-the-archives-of-others',
+    'rule 27',
+    'init',
+    'await this.#options.hooks?.checkEmpty(request);',
+    '',
+  ),
+  bootstrap(
+    'init-always-skips-an-unreadable-archive',
+    'rule 27',
+    'init-service',
+    'skipsUnreadableArchive === true ?',
+    'skipsUnreadableArchive !== false ?',
+  ),
+  bootstrap(
+    'init-trusts-the-members-from-before-its-archive-check',
+    'rule 21',
+    'init',
+    'return this.#finish(this.#record(await this.#collect()));',
+    'return this.#finish(this.#record(nodes));',
+  ),
+  bootstrap(
+    'init-restores-no-backup-beside-an-archive',
+    'a backup can be restored while the archive has backups too',
+    'init',
+    "this.#own.restored === '' && nodes.some",
+    'nodes.some',
   ),
 ];
