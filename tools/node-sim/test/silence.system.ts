@@ -14,7 +14,12 @@ describe('empty members in the simulation', function () {
   });
 
   it('wait for the backup after all disks are lost', () => {
-    expectToPass('--scenario silence --seeds 2,4,12,14', { allDisks: 2, lateBackup: 2, 'unreadable archive': 1 });
+    expectToPass('--scenario silence --seeds 12,14', { allDisks: 1, lateBackup: 1 });
+  });
+
+  it('take no unreadable archive for an empty one, and repeat their traces', () => {
+    const flags = '--scenario silence --service kvs --archive yes --fault allDisks --twice --seeds 2,11';
+    expectToPass(flags, { 'unreadable archive': 4 });
   });
 
   it("restore one member's file, although the archive of the others has a backup", () => {
