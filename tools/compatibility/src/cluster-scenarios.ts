@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { until } from '@lolraft/tool-process-kit';
 import type { Cluster, NodeStatus } from './cluster.js';
+import { listShards } from './list-shards.js';
 import type { Scenario } from './scenario.js';
 import { groups, type Service, serviceNamed, tally } from './services.js';
 import { takeSnapshots } from './snapshots.js';
@@ -50,7 +51,7 @@ function hasVersions(service: Service, assertVersions: (cluster: Cluster) => Pro
 }
 
 async function shardsOf(cluster: Cluster): Promise<string[]> {
-  return [...new Set((await cluster.run('raftctl', ['shards', 'ls'])).match(/\bmain\b|shard-\d+/g))];
+  return [...new Set((await listShards(cluster)).match(/\bmain\b|shard-\d+/g))];
 }
 
 function lockAtVersion1(): Scenario {

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { archiveOf, awaitArchive, startArchiving, verifyArchive } from './archives.js';
 import { type Cluster, MEMBERS } from './cluster.js';
+import { listShards } from './list-shards.js';
 import type { Scenario } from './scenario.js';
 import { marker, tally, type TallyVariant } from './services.js';
 import { takeSnapshots } from './snapshots.js';
@@ -158,7 +159,7 @@ function killedInMove(): Scenario {
       title: 'completes the move, without an alarm',
       async run(cluster) {
         await until(async () => {
-          const output = await cluster.run('raftctl', ['shards', 'ls', '--json']);
+          const output = await listShards(cluster, '--json');
           const { shards, moves } = JSON.parse(output) as { shards: unknown[]; moves: unknown[] };
           return shards.length === 2 && moves.length === 0;
         }, 'the move has ended');
