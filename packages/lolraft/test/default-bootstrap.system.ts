@@ -130,5 +130,7 @@ describe('a node without the option bootstrap', function () {
   it('says what to change if it must wait for init, and has a transport object', async () => {
     nodes.members = await freeMembers(['n1']);
     expect((await failure(run('n1', exposedTransport('n1')))).message).to.include('transport must be a function');
+    const joining = await run('n1', { ...exposedTransport('n1'), join: true });
+    expect(joining.raft.status().membership.members).to.deep.equal([]);
   });
 });

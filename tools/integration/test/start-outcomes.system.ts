@@ -115,7 +115,7 @@ function byServe({ id, folder, members, options, file, archive, ownId, hasPeer, 
 /** The log line after which a node does nothing more by itself. */
 function lastWords(options: Options): RegExp {
   if (options === 'restoreIfEmpty') return /this node waits to create its cluster/;
-  return /this node waits for its cluster|so no empty cluster is created/;
+  return /this node waits for its cluster|so no empty cluster is created|damaged-directory/;
 }
 
 for (const [name, launch, allOptions] of [

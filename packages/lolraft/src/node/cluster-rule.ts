@@ -21,16 +21,19 @@ export function clusterRule(options: CheckedOptions, network: Network, stores: S
   const addresses = JSON.stringify(members.map(({ address }) => address).sort());
   const isManual = bootstrapOf(options, network) === 'manual' || initializesItself(options.backup, options.restore);
   const isDevelopment = 'dev' in options && options.dev === true;
+  const noInit = whyNoInit(options, network);
+  // A node with `join` that can wait for its members does so, because they may not have the id that it would derive.
+  const onlyJoins = clusterId !== undefined || (join && (!isManual || noInit !== undefined));
   return {
     id,
     name,
     members,
     clusterId,
-    bootstrap: clusterId !== undefined ? 'never' : isManual ? 'manual' : join ? 'never' : 'auto',
+    bootstrap: onlyJoins ? 'never' : isManual ? 'manual' : 'auto',
     // A node with shards must not take part in the cluster of the same app without them.
     derivedFrom: { name, token: hasShards ? `${addresses} shards` : addresses },
     needsPeerToJoin: hasShards,
-    whyNoInit: whyNoInit(options, network),
+    whyNoInit: noInit,
     storeText: stores.name,
     folder: stores.folder,
     joinTimeout: JOIN_TIMEOUT,

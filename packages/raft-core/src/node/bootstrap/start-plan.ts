@@ -166,7 +166,7 @@ function refusalOfStore({ rule, store, storedName, hasBackup }: StartFacts, clus
       'recovery, the survivor needs the directory that the recovery has written, and each other node an empty one'
     );
   const restart = 'It has no data: delete it, and start the node again';
-  if (hasBackup && bootstrap === 'auto' && (store.kind === 'prepared' || store.kind === 'recorded'))
+  if (hasBackup && (store.kind === 'prepared' || (store.kind === 'recorded' && bootstrap === 'auto')))
     return `was made by a start without the backup, so the backup cannot be restored. ${restart}`;
   // Such a store would wait for the members of its first start, and not for those of the options.
   const isEdited = derivedFrom !== undefined && rule.clusterId === undefined && derivedId(rule) !== cluster;
