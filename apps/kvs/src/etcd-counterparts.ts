@@ -62,7 +62,7 @@ export function explainEtcdDirectory(directory: string): string | undefined {
   if (database === undefined) return undefined;
   return (
     `${directory} is a data directory of etcd. To import its data, start each member with an empty --data-dir (on ` +
-    `loopback, also with --bootstrap manual), and run "raftctl init --from FILE". FILE is from "etcdctl snapshot save", or is ` +
-    `${database} once etcd has stopped`
+    `loopback, also with --bootstrap manual), and run "raftctl init --from FILE". FILE is from ` +
+    `"etcdctl snapshot save", or is ${database} once etcd has stopped`
   );
 }

@@ -61,6 +61,7 @@ describe('the cluster version of a declared app', () => {
         const third = THIRD_MEMBER[i];
         if (third === 'supports 7' || third === 'supports 6')
           cluster.builds.set('n3', { min: 1, max: third === 'supports 7' ? 7 : 6 });
+        if (third === 'is down') await cluster.recordMembers();
         await cluster.start(third === 'is down' ? ['n1', 'n2'] : undefined);
         if (creator !== 'this build') cluster.beginWithout(...CREATORS[creator]);
         await cluster.makeLeader('n1');

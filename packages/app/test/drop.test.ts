@@ -61,7 +61,7 @@ describe('the cluster version', () => {
   });
 
   it('is raised once all members of a new cluster have met, before its first ordering key', async () => {
-    await using cluster = await new AppCluster(app, 3).start(['n1', 'n2']);
+    await using cluster = await (await new AppCluster(app, 3).recordMembers()).start(['n1', 'n2']);
     await cluster.leader();
     await cluster.pass(3_000);
     await cluster.start(['n3']);

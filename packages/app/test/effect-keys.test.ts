@@ -87,7 +87,7 @@ describe('cluster version 8', () => {
       if (kind === 'raised') await cluster.client.client.raiseClusterVersion(8);
       const backup = await saveWithTimer(cluster);
       const key = await charged(cluster);
-      await using copy = await restored(backup).start(['n1', 'n2']);
+      await using copy = await (await restored(backup).recordMembers()).start(['n1', 'n2']);
       expect(await charged(copy))
         .to.be.a('string')
         .and.equal(key);

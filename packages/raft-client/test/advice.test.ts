@@ -6,7 +6,7 @@ import { addAdvice, withAdvice } from '../src/internal.js';
 describe('the advice for a message of the core', () => {
   it('names the runbook and the command after the warning, also in a quoted message, and only once', () => {
     const text = withAdvice(`stopped (${new DamagedDirectoryError('a file is cut', undefined, 'n-1').message})`);
-    expect(text).to.match(/remove nothing.*damaged-directory\.md.*"raftctl renew n-1".*--join.*\)$/);
+    expect(text).to.match(/remove nothing.*damaged-directory\.md.*"raftctl renew n-1".*start it again\)$/);
     expect(withAdvice(text)).to.equal(text);
   });
 

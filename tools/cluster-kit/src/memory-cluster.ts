@@ -45,6 +45,7 @@ export abstract class MemoryCluster<N extends Node, O = never> implements AsyncD
   /** Milliseconds that `until` allows by default. */
   protected readonly waitTimeout: number = 120_000;
   readonly #name: string;
+  readonly #initialStores = new Map<string, string>();
   readonly #clients: AsyncDisposable[] = [];
 
   constructor({ name, ids, clock = new SkippingClock(), world }: MemoryClusterOptions) {
@@ -66,7 +67,17 @@ export abstract class MemoryCluster<N extends Node, O = never> implements AsyncD
   }
 
   get members(): MemberOption[] {
-    return this.ids.map((id) => ({ id, address: this.world.address(id) }));
+    return this.ids.map((id) => ({ id, address: this.world.address(id), initialStore: this.#initialStores.get(id) }));
+  }
+
+  /** Makes `members` a bootstrap record, so that a majority can begin without the others. Call it before `start`. */
+  async recordMembers(): Promise<this> {
+    for (const id of this.ids) {
+      const storage = await this.world.open(id);
+      this.#initialStores.set(id, (await this.done(storage.load())).store);
+      await this.done(storage.close());
+    }
+    return this;
   }
 
   get running(): N[] {

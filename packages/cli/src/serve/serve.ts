@@ -88,8 +88,7 @@ export async function serve<Own extends object>(
     ...opened,
     security,
     clients,
-    // The transport of the host gives the same warnings.
-    waitingTransport: () => openTransport(settings, security, (warning) => log.debug(warning)),
+    waitingTransport: () => openTransport(settings, security, warn),
     backup: {
       file,
       dataDirectory: settings.storage === 'memory' ? undefined : settings.dataDir,

@@ -70,7 +70,8 @@ export const HOST_LINES = [
     'latecomer',
     'warn',
     'this data directory is new to a cluster that already exists: it waits for a leader. If several nodes have ' +
-      'lost their disks, read docs/runbooks/damaged-directory.md. If you are restoring a backup, see docs/runbooks/backup-and-restore.md',
+      'lost their disks, read docs/runbooks/damaged-directory.md. If you are restoring a backup, see ' +
+      'docs/runbooks/backup-and-restore.md',
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),

@@ -29,6 +29,7 @@ export class Cluster extends MemoryCluster<Node, ClusterOptions['builds']> {
   static async start(count = 3, { builds, absent, ...options }: ClusterOptions = {}): Promise<Cluster> {
     const cluster = new Cluster({ name: 'kvs', ids: nodeIds(count), clock: new VirtualClock() });
     cluster.#options = options;
+    if (absent !== undefined) await cluster.recordMembers();
     for (const id of cluster.ids) if (id !== absent) await cluster.start([id], builds);
     await cluster.leader();
     return cluster;

@@ -74,7 +74,8 @@ export class ClusterRestore {
       if (created === undefined)
         throw new IdentityMismatchError(
           `a cluster exists already, so nothing was restored. Its data is on ${holders}: see "raftctl status". ` +
-            'To replace it with the backup, start every member with an empty data directory (on loopback, also with the manual bootstrap)',
+            'To replace it with the backup, start every member with an empty data directory (on loopback, ' +
+            'also with the manual bootstrap)',
         );
       const { address, node, result } = created;
       for (const text of result.warnings) this.#call.terminal.note(`raftctl: warning: ${text}`);
