@@ -104,6 +104,16 @@ describe('a node without the option bootstrap', function () {
     expect((await second).code).to.equal('ABORTED');
   });
 
+  it('causes no warning of Node while it looks for its cluster at eleven members', async () => {
+    const warnings: Error[] = [];
+    const onWarning = (warning: Error): void => void warnings.push(warning);
+    nodes.members = await freeMembers(Array.from({ length: 12 }, (_, i) => `n${i + 1}`));
+    process.on('warning', onWarning);
+    void run('n1', exposed('n1')).catch(() => undefined);
+    await nodes.logged(WAITS_FOR_INIT).finally(() => process.off('warning', onWarning));
+    expect(warnings).to.deep.equal([]);
+  });
+
   it('waits for init if it is advertised beyond loopback', async () => {
     const port = await freePort();
     const members = { n1: `ws://n1.invalid:${port}` };

@@ -306,7 +306,7 @@ export class FrameTransport implements Transport {
   }
 
   #remoteProblem(address: string, security: Channel['security']): string | undefined {
-    const access = portAccess({ ...this.dataPort, hosts: [address] });
+    const access = portAccess({ ...this.dataPort, name: 'for this caller, the port of `server`', hosts: [address] });
     if (access.type === 'refused') return access.problem;
     return access.type === 'needsCertificate' && !isCertified(security) ? NEEDS_CERTIFICATE : undefined;
   }

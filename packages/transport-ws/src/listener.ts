@@ -105,7 +105,10 @@ export class Listener implements CarrierListener {
   }
 
   #reject(request: IncomingMessage, socket: Duplex, status: number, title: string, message: string): void {
-    this.#context.onRefused(`not an upgrade to ${SUBPROTOCOL}: ${message}`, remoteOf(request.socket));
+    this.#context.onRefused(
+      status === 403 ? message : `not an upgrade to ${SUBPROTOCOL}: ${message}`,
+      remoteOf(request.socket),
+    );
     const body = `${message}\n`;
     socket.once('finish', () => socket.destroy());
     socket.once('error', () => socket.destroy());

@@ -49,7 +49,7 @@ describe('kvs and lock without --bootstrap', function () {
     await logged('n1', 'cannot be read');
     const refused = call('raftctl', 'init', '--timeout', '3s');
     expect(refused.status).to.not.equal(0);
-    expect(refused.output).to.include('--skip-unreadable-archive');
+    expect(refused.output).to.include('--skip-unreadable-archive').and.not.include('may have created');
     expect(call('raftctl', 'init', '--skip-unreadable-archive').output).to.include('is created');
   });
 

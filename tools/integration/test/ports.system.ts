@@ -121,7 +121,7 @@ describe('the ports of kvs and lock', () => {
     const statuses = [READS.lock, '/livez', '/metrics'].map((path) =>
       statusOf(`http://127.0.0.1:${httpPort}${path}`, { headers }),
     );
-    expect(await Promise.all(statuses)).to.deep.equal([404, 200, 200]);
+    expect(await Promise.all(statuses)).to.deep.equal([403, 200, 200]);
     expect(cluster.log('n1')).to.include('the JSON API is not served');
   });
 

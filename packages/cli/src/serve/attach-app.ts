@@ -1,3 +1,4 @@
+import { jsonHttpResponse, type Route } from '@lolraft/node';
 import { isAtForeignName, type Monitoring, type NodeSecurity } from '@lolraft/node/internal';
 import { PermissionDeniedError, type RaftHost, UnauthenticatedError } from '@lolraft/raft-core';
 import { DEFAULT_NODE_NAME, NodeName, nodeNameOf } from '@lolraft/transport-kit';
@@ -32,8 +33,9 @@ interface AttachDeps {
  */
 export async function attachApp(app: Composition, host: RaftHost, deps: AttachDeps): Promise<() => Promise<void>> {
   const { settings, ports, appPorts, security, monitoring, log } = deps;
-  const http = ports.some(({ kind }) => kind === 'httpApi') ? monitoring.http : undefined;
-  if (http !== monitoring.http && appPorts?.httpApi !== 'off') log.info(NO_API);
+  const http = appPorts?.httpApi === 'off' ? undefined : monitoring.http;
+  const servesApi = ports.some(({ kind }) => kind === 'httpApi');
+  if (http !== undefined && !servesApi) log.info(NO_API);
   const hasPolicy = (): boolean => security.access !== undefined;
   const nodes = new NodeName(settings.tlsNodeName ?? DEFAULT_NODE_NAME, host.clusterId);
   const revocation = revocationCheck(nodeNameOf(security.tls, host.clusterId), host);
@@ -58,7 +60,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   const ownNames = ownNamesOf(settings, appPorts?.httpMembers);
   const forwarder = new HttpForwarder(security.tls);
   const appHttp: AppHttp | undefined = http && {
-    mount: (routes) => http.mount(routes),
+    mount: (routes) => http.mount(servesApi ? routes : routes.map(withheld)),
     authorize(role, caller) {
       // Against DNS rebinding. With TLS the browser checks the name, and with a policy the page has no token.
       if (settings.httpTls === 'off' && !hasPolicy() && isAtForeignName(caller.headers, ownNames))
@@ -79,6 +81,12 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   };
   const detach = await app.attach?.(host, appHttp, { ...appSecurity, port: portSecurity(appSecurity, security) });
   return async () => await detach?.();
+}
+
+/** A route of the same path that only says why the API is not served. */
+function withheld({ method, path }: Route): Route {
+  const body = { code: 'PERMISSION_DENIED', message: NO_API, outcome: 'not_applied', retryable: false };
+  return { method, path, handle: () => jsonHttpResponse(body, 403) };
 }
 
 /**

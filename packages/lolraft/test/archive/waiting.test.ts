@@ -36,6 +36,8 @@ describe('the status of a waiting node', () => {
     await cluster.add(await cluster.start(), 'a');
     await cluster.loseDisks();
     await expectWait(cluster, 'has a backup of this cluster', {});
+    await expectWait(cluster, 'has a backup of this cluster', { bootstrap: 'manual' });
+    expect(cluster.output).to.not.include('raftctl init --endpoints');
   });
 
   it('says that it is starting while it receives a backup, and while it stores it', async () => {

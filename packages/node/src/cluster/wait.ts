@@ -36,6 +36,7 @@ export async function waitForCluster(
   const logged = new Set<string>();
   const ended = new AbortController();
   let result: Initialized | undefined;
+  let hasEnded = false;
   const endWait = (): void => ended.abort();
   const join = (cluster: string): void => {
     result ??= { cluster: { id: cluster }, initial: 'existing', members };
@@ -61,6 +62,15 @@ export async function waitForCluster(
   // With `restoreIfEmpty`, one member does what an operator would, so that two restores never compete.
   const [initializer] = check?.restoreIfEmpty === true ? members.map((member) => member.id).sort() : [];
   const handover = initializer && `if all members are empty, ${initializer} looks for a backup`;
+  let backup = finding?.why;
+  /** Says what a manual bootstrap waits for. A plain `raftctl init` is no advice if the archive would refuse it. */
+  const announce = async (): Promise<void> => {
+    const seen = initializer === undefined ? await check?.read() : undefined;
+    if (hasEnded) return;
+    if (seen?.type === 'backup') backup = seen.why;
+    if (seen === undefined || seen.type === 'nothing') notice(log, {}, waitingText(rule, initializer));
+    else log.warn({}, seen.type === 'backup' ? seen.why : `${waitingText(rule, initializer)}. But ${seen.why}`);
+  };
   const found = await waitForInit({
     ...options,
     name,
@@ -73,7 +83,8 @@ export async function waitForCluster(
         { peer, why: `${why}: ${refusalRemedy(refusal, id, peer).advice}` },
         'cannot ask a member for its cluster',
       ),
-    onWaiting: () => void (finding === undefined && notice(log, {}, waitingText(rule, initializer))),
+    // `read` rejects only if the node stops, which ends the wait too.
+    onWaiting: () => void (finding === undefined && announce().catch(endWait)),
     hooks: check && {
       checkEmpty: (request) => check.checkEmpty(request),
       onListening(node) {
@@ -86,13 +97,15 @@ export async function waitForCluster(
         const derived = finding && derivedId(rule);
         if (derived !== undefined) join(derived);
       },
-      whyWaiting: () => finding?.why ?? check.whyNotInitialized ?? handover,
+      whyWaiting: () => backup ?? check.whyNotInitialized ?? handover,
     },
     signal: AbortSignal.any([signal, ended.signal]),
-  }).catch((error: unknown) => {
-    if (!ended.signal.aborted || !(error instanceof AbortedError)) throw error;
-    return result;
-  });
+  })
+    .catch((error: unknown) => {
+      if (!ended.signal.aborted || !(error instanceof AbortedError)) throw error;
+      return result;
+    })
+    .finally(() => (hasEnded = true));
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
   return found;
 }

@@ -78,9 +78,9 @@ export const HOST_LINES = [
   line(
     'bootstrapBlocked',
     'error',
-    'a member runs another cluster, so this node bootstraps none. To join that cluster, delete the data directory ' +
-      'of this node, which has no data, and start it again. For a new cluster, give all members empty directories ' +
-      'and the same name, token, members and backup to restore',
+    'a member runs another cluster, so this node bootstraps none. For a new cluster, give all members the same name, ' +
+      'token, members and backup to restore, spelled alike, and delete the data directory of each one that you ' +
+      'correct. If that member has the data, delete the empty data directory of this node, and start it again',
     ['group', 'peer'],
     (event) => ({ ...event }),
   ),

@@ -48,7 +48,7 @@ export class Monitoring {
   #delays: DelayMonitor | undefined;
   #sources: readonly MetricSource[] = [];
   #hasStarted = false;
-  #isWaiting = (): boolean => true;
+  #awaitsMembers = (): boolean => false;
 
   constructor(options: MonitoringOptions) {
     this.#options = options;
@@ -62,10 +62,13 @@ export class Monitoring {
     const problemLog = new ProblemLog(log);
     this.#timer = setInterval(() => {
       this.#problems.poll();
-      // A node that waits for its cluster has said so once. Only its own checks can add something to that.
+      // A node that waits for its cluster has said so once. The checks of an app without a cluster mean nothing.
+      if (this.#awaitsMembers()) return;
       const { problems } = this.#problems.latest();
-      const logged = this.#isWaiting() ? problems.filter(({ check }) => check !== undefined) : problems;
-      problemLog.update(logged, performance.now());
+      problemLog.update(
+        this.#hasStarted ? problems : problems.filter(({ kind }) => kind !== 'waiting'),
+        performance.now(),
+      );
     }, POLL_INTERVAL).unref();
   }
 
@@ -130,7 +133,7 @@ export class Monitoring {
     this.#problems.attach(app.statusSource?.(!this.#options.isRestricted) ?? groupStatusSource(host, caller));
     this.#page?.attach(host, () => app.overview?.());
     this.#hasStarted = true;
-    this.#isWaiting = () => groups.some((group) => awaitsMembers(host, groupId(group)));
+    this.#awaitsMembers = () => groups.some((group) => awaitsMembers(host, groupId(group)));
   }
 
   /**

@@ -20,7 +20,8 @@ export function waitingErrorProblem(node: string, remedy: Remedy, error?: Failur
   const { peer, refusal } = (error && readFailure(error).facts) ?? {};
   if (peer === undefined || refusal === undefined) {
     const why = refusal === undefined ? '' : ` (${withAdvice(refusal.message)})`;
-    return errorOf('waiting', `${node} runs without data, and waits for its cluster${why}`, remedy);
+    const ownRemedy = refusal === undefined ? remedy : byHand('deal with that first');
+    return errorOf('waiting', `${node} runs without data, and waits for its cluster${why}`, ownRemedy);
   }
   const text = `${node} runs without data, and cannot ask ${peer} for its cluster (${refusal.message})`;
   return errorOf('waiting', text, refusalRemedy(refusal, node, peer));

@@ -30,7 +30,8 @@ export type ServiceHandlers = Pick<
   'onCall' | 'onStream' | 'onDuplex' | 'onRefused' | 'services' | 'roleOf'
 >;
 
-export const NEEDS_CERTIFICATE = 'this node has no access file, so a caller needs a certificate of its authority';
+export const NEEDS_CERTIFICATE =
+  'this node has no access file, so a caller needs a certificate of its authority: see docs/security.md';
 
 /** Whether the other side has presented a certificate that the handshake has accepted. */
 export function isCertified(security: ConnectionCredentials['security']): boolean {

@@ -28,6 +28,8 @@ import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 export const INIT_TIMEOUT = 30_000;
 /** Milliseconds within which a first election is normal. */
 const ELECTION_TIME = 5_000;
+/** Milliseconds after the timeout in which a request that is under way may still get its response. */
+const REQUEST_GRACE = 1_000;
 
 export interface InitResult {
   readonly clusterId: string;
@@ -56,6 +58,8 @@ export function isInterrupted(error: unknown): error is RaftError {
 export class ClusterInit {
   readonly #call: OnlineCall;
   readonly #signal: AbortSignal;
+  /** Fires a little later, so that the timeout does not turn a refusal that is on its way into an unknown outcome. */
+  readonly #requestSignal: AbortSignal;
   /** The nodes whose response to the request is missing, by address. */
   readonly #unconfirmed = new Map<string, WaitingNode>();
   /** The cluster, once it is known to exist. */
@@ -73,7 +77,9 @@ export class ClusterInit {
 
   constructor(call: OnlineCall) {
     this.#call = call;
-    this.#signal = AbortSignal.timeout(call.namedTimeout ?? INIT_TIMEOUT);
+    const timeout = call.namedTimeout ?? INIT_TIMEOUT;
+    this.#signal = AbortSignal.timeout(timeout);
+    this.#requestSignal = AbortSignal.timeout(timeout + REQUEST_GRACE);
   }
 
   /** @throws {RaftError} with the outcome `unknown` if the cluster may have been created, else `not_applied`. */
@@ -211,8 +217,9 @@ export class ClusterInit {
   async #send(request: CreateRequest): Promise<boolean> {
     let first: RaftError | undefined;
     for (const address of this.#call.endpoints) {
+      if (this.#signal.aborted) break;
       try {
-        await this.#connected(address, this.#signal, async (connection, options) =>
+        await this.#connected(address, this.#requestSignal, async (connection, options) =>
           request.send(address, await describeWaitingNode(connection, options), connection, options),
         );
         return true;
@@ -222,9 +229,9 @@ export class ClusterInit {
         if (this.#signal.aborted && isInterrupted(error)) break;
         if (error instanceof MethodNotFoundError) {
           first = new UnavailableError(
-            `${address} does not wait for this command: it has a cluster id already, but no leader or no part in ` +
-              'that cluster. On loopback, a new cluster begins by itself once all its members run. Elsewhere, start ' +
-              'every member with an empty directory. If directories were lost, read docs/runbooks/damaged-directory.md',
+            `${address} does not wait for this command, and knows no leader. On loopback, a new cluster begins by ` +
+              'itself once all its members run: "raftctl status" names the missing ones. Elsewhere, start every ' +
+              'member with an empty directory. If directories were lost, read docs/runbooks/damaged-directory.md',
             'not_applied',
           );
           break;

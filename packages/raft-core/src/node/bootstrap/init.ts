@@ -162,6 +162,8 @@ class InitWaiter {
   readonly #own: WaitingNode;
   readonly #peers: readonly MemberOption[];
   readonly #end = new AbortController();
+  /** The calls to members that are under way. With a listener for each, Node would warn of a leak in a large cluster. */
+  readonly #calls = new Set<AbortController>();
   /** Nodes outside `members` that have dialled this one. The cluster may have grown beyond that list. */
   readonly #callers = new Map<string, { readonly address: string | undefined; readonly at: number }>();
   /** The nodes whose cluster this one has refused to join, and the reason that was reported. */
@@ -188,6 +190,7 @@ class InitWaiter {
     this.#clock = clock;
     this.#own = own;
     this.#peers = options.members.filter(({ id }) => id !== own.id);
+    onAbort(this.#end.signal, () => this.#calls.forEach((call) => call.abort()));
   }
 
   async run(store: StoreId): Promise<Initialized> {
@@ -644,7 +647,7 @@ class InitWaiter {
     const controller = new AbortController();
     const abort = (): void => controller.abort();
     let timer = this.#clock.setTimer(SURVEY_TIMEOUT_MS, abort);
-    this.#end.signal.addEventListener('abort', abort);
+    this.#calls.add(controller);
     let connection: ClientConnection | undefined;
     try {
       connection = await clients.connect(address, { signal: controller.signal });
@@ -654,7 +657,7 @@ class InitWaiter {
       return await call(connection, { signal: controller.signal, ...(credential !== undefined && { credential }) });
     } finally {
       timer.cancel();
-      this.#end.signal.removeEventListener('abort', abort);
+      this.#calls.delete(controller);
       await connection?.close();
     }
   }

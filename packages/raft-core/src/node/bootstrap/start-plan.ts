@@ -198,9 +198,10 @@ function planAutomaticStart(facts: StartFacts): StartPlan {
   if (byPeers !== undefined) return byPeers;
   const other = peers.find(({ clusterId }) => clusterId !== derivedId(rule));
   if (other !== undefined) {
-    const text =
-      `${other.address} runs another cluster, so this node begins none. For a new cluster, give all members empty ` +
-      'directories and the same name, token, members and backup to restore. To add this node to that cluster, set join';
+    const text = other.hasBootstrapped
+      ? `${other.address} runs another cluster, so this node begins none. To add this node to that cluster, set join`
+      : `${other.address} waits for a new cluster with another name, token, list of members or backup to restore. ` +
+        'Give all members the same, spelled alike, and delete the directory of each one that you correct';
     return refuseNamed(rule, peers) ?? { type: 'refuse', error: new IdentityMismatchError(text) };
   }
   if (archive === 'unknown') return { type: 'gather', fact: 'archive' };
