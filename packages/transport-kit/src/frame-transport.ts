@@ -374,7 +374,7 @@ export class FrameTransport implements Transport {
       onPeerDown: (peer, reason, kind) => notify(() => handlers.onPeerDown(peer, reason, kind)),
       onFound: (node, address) => notify(() => handlers.onFound?.(node, address)),
       onOtherCluster: (node, address, cluster) => notify(() => handlers.onOtherCluster?.(node, address, cluster)),
-      onDialledByOtherCluster: (peer, address) => notify(() => handlers.onDialledByOtherCluster?.(peer, address)),
+      onDialledByOtherCluster: (...dial) => notify(() => handlers.onDialledByOtherCluster?.(...dial)),
       onOriginalRunning: (peer) => notify(() => handlers.onOriginalRunning?.(peer)),
       onDropped: (peer, messages) => notify(() => handlers.onDropped(peer, messages)),
       onRefused: (...refusal) => notify(() => refusals.add(...refusal)),
@@ -475,7 +475,8 @@ export class FrameTransport implements Transport {
       },
       onClient: (from) => void this.#serve(from, guarded(handlers, guard, channel.remote)),
       onRefused: (reason, _remote, details) => handlers.onRefused(reason, channel.remote, details),
-      onOtherCluster: ({ identity, address }) => handlers.onDialledByOtherCluster?.(identity.node, address),
+      onOtherCluster: ({ identity, address }) =>
+        handlers.onDialledByOtherCluster?.(identity.node, address, identity.cluster),
     });
     this.#track(connection.ended);
     if (this.#isClosing()) connection.close(CloseCode.GoingAway, 'closing');

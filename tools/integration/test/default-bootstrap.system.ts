@@ -4,6 +4,7 @@ import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Command, DISGUISED_LOOPBACK, ProcessCluster, until } from '@lolraft/tool-process-kit';
+import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 
@@ -40,6 +41,25 @@ describe('kvs and lock without --bootstrap', function () {
     expect(call('kvs', 'put', 'a', '1').status).to.equal(0);
     await cluster.restart('n1', serve('kvs', 'n1'));
     expect(call('kvs', 'get', 'a').output).to.equal('1\n');
+  });
+
+  it('is initialized, and takes a lost disk back, with an access file and no TLS', async () => {
+    cluster = await new ProcessCluster().add('n1', 'n2', 'n3');
+    const { token, record } = createToken('ops', 'admin', Infinity);
+    const access = ['--access-file', cluster.file('access', `token ops admin never sha256:${record.hash}`)];
+    const admin = ['--token-file', cluster.file('token', token)];
+    for (const { id, port } of cluster.nodes)
+      await cluster.launch(
+        id,
+        serve('kvs', id, '--listen', `${DISGUISED_LOOPBACK}:${port}`, '--insecure', 'true', ...access),
+      );
+    expect(call('raftctl', 'init', ...admin).output).to.include('is created');
+    expect(call('kvs', 'put', 'a', '1', ...admin).status).to.equal(0);
+    await cluster.terminate('n2');
+    cluster.wipe('n2');
+    await cluster.start('n2');
+    await until(() => call('raftctl', 'status', '--strict', ...admin).status === 0, 'n2 is renewed');
+    expect(cluster.nodes.map(({ id }) => cluster.log(id)).join()).to.not.include(token);
   });
 
   it('lets only a flag of init skip an archive that cannot be read', async () => {

@@ -1,8 +1,16 @@
 // The wait of a node without a cluster.
 import { checkedTransport, fetchPeer } from '@lolraft/raft-client/client/internal';
 import { refusalRemedy, withAdvice } from '@lolraft/raft-client/internal';
-import { AbortedError, type Initialized, type InitOptions, UnavailableError, waitForInit } from '@lolraft/raft-core';
-import { derivedId, refusalOfPeer } from '@lolraft/raft-core/internal';
+import {
+  AbortedError,
+  type Initialized,
+  type InitOptions,
+  PermissionDeniedError,
+  UnauthenticatedError,
+  UnavailableError,
+  waitForInit,
+} from '@lolraft/raft-core';
+import { refusalOfPeer } from '@lolraft/raft-core/internal';
 import type { ArchiveFinding, BootstrapCheck } from '../archive/bootstrap-check.js';
 import { type Log, notice } from '../log/log.js';
 import type { ClusterRule } from './membership.js';
@@ -56,20 +64,23 @@ export async function waitForCluster(
     } catch (error) {
       // The peer waits too. It closes its connections when it gets a cluster.
       if (error instanceof UnavailableError) return undefined;
+      // The call that follows may have the token of `raftctl init`. If not, it is denied too.
+      if (error instanceof UnauthenticatedError || error instanceof PermissionDeniedError) return undefined;
       throw error;
     }
   });
   // With `restoreIfEmpty`, one member does what an operator would, so that two restores never compete.
   const [initializer] = check?.restoreIfEmpty === true ? members.map((member) => member.id).sort() : [];
   const handover = initializer && `if all members are empty, ${initializer} looks for a backup`;
+  const text = waitingText(rule, initializer, options.restore !== undefined);
   let backup = finding?.why;
   /** Says what a manual bootstrap waits for. A plain `raftctl init` is no advice if the archive would refuse it. */
   const announce = async (): Promise<void> => {
     const seen = initializer === undefined ? await check?.read() : undefined;
     if (hasEnded) return;
     if (seen?.type === 'backup') backup = seen.why;
-    if (seen === undefined || seen.type === 'nothing') notice(log, {}, waitingText(rule, initializer));
-    else log.warn({}, seen.type === 'backup' ? seen.why : `${waitingText(rule, initializer)}. But ${seen.why}`);
+    if (seen === undefined || seen.type === 'nothing') notice(log, {}, text);
+    else log.warn({}, seen.type === 'backup' ? seen.why : `${text}. But ${seen.why}`);
   };
   const found = await waitForInit({
     ...options,
@@ -92,11 +103,6 @@ export async function waitForCluster(
         // It rejects only if the node stops, which ends the wait too.
         if (finding?.type === 'unreadable') void check.untilReadable(node.signal).then(endWait, endWait);
       },
-      // A member has a cluster, and does not say which. Only the automatic bootstrap knows an id to try.
-      onUnreadableMember() {
-        const derived = finding && derivedId(rule);
-        if (derived !== undefined) join(derived);
-      },
       whyWaiting: () => backup ?? check.whyNotInitialized ?? handover,
     },
     signal: AbortSignal.any([signal, ended.signal]),
@@ -110,10 +116,11 @@ export async function waitForCluster(
   return found;
 }
 
-function waitingText({ id, members }: ClusterRule, initializer: string | undefined): string {
+function waitingText({ id, members }: ClusterRule, initializer: string | undefined, hasBackup: boolean): string {
   const finding = 'this node waits for its cluster: no member has one yet, or none responds';
   if (initializer !== undefined) return `${finding}. If all are empty, ${initializer} looks for a backup`;
   const endpoint = (members.find((member) => member.id === id) ?? members[0])?.address;
+  if (hasBackup) return `${finding}. To restore its backup, run once: raftctl init --endpoints ${endpoint}`;
   return (
     `${finding}. If this node has lost its data, read docs/runbooks/damaged-directory.md, or backup-and-restore.md ` +
     `if all have. Only for a new cluster, run once: raftctl init --endpoints ${endpoint}`

@@ -121,9 +121,9 @@ export interface TransportHandlers {
   onOtherCluster?(node: NodeId, address: string, cluster?: string): void;
   /**
    * Optional to call: `peer` belongs to another cluster, and has dialled this node by its id. Only after the checks of
-   * certificates. `address` is the one that the peer states.
+   * certificates. `address` and `cluster` are those that the peer states.
    */
-  onDialledByOtherCluster?(peer: NodeId, address: string | undefined): void;
+  onDialledByOtherCluster?(peer: NodeId, address: string | undefined, cluster?: string): void;
   /**
    * Optional to call: `peer` has refused this process, because another process with this node's store has responded to
    * it since this one connected. So this store is a copy of one that runs. Never called for a process whose incarnation

@@ -16,8 +16,6 @@ export interface InitHooks {
   /** Called on each member before a cluster without a backup is created. @throws {RaftError} to refuse that. */
   checkEmpty(request: InitRequest): Promise<void>;
   onListening(node: WaitingControl): void;
-  /** Called if a member runs a cluster, as its dial shows, but does not let this node read which. */
-  onUnreadableMember?(): void;
   /** Why the node creates no cluster, for those who call it. Undefined if it only waits for `init`. */
   whyWaiting?(): string | undefined;
 }

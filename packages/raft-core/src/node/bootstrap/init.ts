@@ -12,7 +12,7 @@ import {
   StorageFullError,
   UnavailableError,
 } from '../../model/errors.js';
-import { readFailure } from '../../model/failure.js';
+import { hasReason, readFailure } from '../../model/failure.js';
 import { clusterId, DEFAULT_GROUP, groupId, nodeId, type StoreId } from '../../model/ids.js';
 import { drawIncarnation } from '../../model/incarnation.js';
 import { checkOptionNames, type OptionNames, REQUIRED } from '../../model/option-names.js';
@@ -42,6 +42,7 @@ import { Mounts } from '../calls/mounts.js';
 import { type RestoreSource, restoreDigest } from './restore.js';
 import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restore-conflict.js';
 import { type BackupSpool, checkAdmits, receiveBackup } from './sent-backup.js';
+import { isDenial, MemberCaller } from './member-caller.js';
 import { planStart } from './start-plan.js';
 import { classifyStore } from './store-class.js';
 import { systemClock } from '../system-clock.js';
@@ -162,8 +163,7 @@ class InitWaiter {
   readonly #own: WaitingNode;
   readonly #peers: readonly MemberOption[];
   readonly #end = new AbortController();
-  /** The calls to members that are under way. With a listener for each, Node would warn of a leak in a large cluster. */
-  readonly #calls = new Set<AbortController>();
+  readonly #memberCaller: MemberCaller;
   /** Nodes outside `members` that have dialled this one. The cluster may have grown beyond that list. */
   readonly #callers = new Map<string, { readonly address: string | undefined; readonly at: number }>();
   /** The nodes whose cluster this one has refused to join, and the reason that was reported. */
@@ -190,7 +190,7 @@ class InitWaiter {
     this.#clock = clock;
     this.#own = own;
     this.#peers = options.members.filter(({ id }) => id !== own.id);
-    onAbort(this.#end.signal, () => this.#calls.forEach((call) => call.abort()));
+    this.#memberCaller = new MemberCaller(options, clock, this.#end.signal);
   }
 
   async run(store: StoreId): Promise<Initialized> {
@@ -241,8 +241,12 @@ class InitWaiter {
     this.#options.onConflict?.(uncheckedCluster(this.#own.id, node));
   }
 
-  #dialledBy(id: string, address: string | undefined): void {
-    if (this.#refusals.has(id)) this.#options.hooks?.onUnreadableMember?.();
+  #dialledBy(id: string, address: string | undefined, cluster: string | undefined): void {
+    const { members, clusterId: wanted } = this.#options;
+    // A member that denies this node's calls shows its cluster only by its dial. A node with a backup must know more.
+    const isDenied = hasReason(this.#refusals.get(id), 'ACCESS_DENIED');
+    if (isDenied && cluster !== undefined && wanted === undefined && this.#own.restored === '')
+      this.#finish({ cluster: { id: cluster }, initial: 'existing', members });
     const hasCapacity = this.#callers.has(id) || this.#recentCallers().length < MAX_CALLERS;
     if (hasCapacity && !this.#own.members.includes(id)) this.#callers.set(id, { address, at: this.#clock.now() });
   }
@@ -295,13 +299,16 @@ class InitWaiter {
           else if (wanted !== undefined) this.#finish({ cluster: { id: wanted }, initial: 'existing', members });
         },
         onPeerDown: ({ node }) => this.#connected.delete(node),
-        onDialledByOtherCluster: (node, address) => this.#dialledBy(node, address),
-        onCall: (request, context) =>
-          request.type === 'invoke' && request.service === INIT_SERVICE && !this.#isKept
-            ? mounts.call(request, context)
-            : Promise.reject(waiting()),
+        onDialledByOtherCluster: (node, address, cluster) => this.#dialledBy(node, address, cluster),
+        onCall: (request, context) => {
+          if (request.type !== 'invoke' || request.service !== INIT_SERVICE || this.#isKept)
+            return Promise.reject(waiting());
+          this.#memberCaller.noteRequest(context.credential);
+          return mounts.call(request, context);
+        },
         onDuplex: (request, messages, context) => {
           if (request.service !== INIT_SERVICE || this.#isKept) throw waiting();
+          this.#memberCaller.noteRequest(context.credential);
           return mounts.duplex(request, messages, context);
         },
         onStream: () => ({ [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(waiting()) }) }),
@@ -345,7 +352,7 @@ class InitWaiter {
     const peers = this.#peers.filter(({ id }) => nodes.some((node) => node.id === id && node.hasArchive === true));
     await Promise.all(
       peers.map((peer) =>
-        this.#call(peer, check, ARCHIVE_CHECK_TIMEOUT).catch((error: unknown) => {
+        this.#memberCaller.call(peer, check, ARCHIVE_CHECK_TIMEOUT).catch((error: unknown) => {
           if (!(error instanceof RaftError)) throw error;
           const why = error instanceof AbortedError ? 'the archive was not read in time' : error.message;
           const text = `at ${peer.id}, ${why}`;
@@ -470,10 +477,9 @@ class InitWaiter {
     const member = this.#peers.find(({ id }) => id === caller);
     if (member !== undefined) {
       await this.#checkSpace(Number(space));
-      const problem = await this.#call(member, describeWaitingNode).then(
-        ({ id }) => (id === caller ? undefined : `that is ${id}`),
-        errorMessage,
-      );
+      const problem = await this.#memberCaller
+        .call(member, describeWaitingNode)
+        .then(({ id }) => (id === caller ? undefined : `that is ${id}`), errorMessage);
       if (problem !== undefined)
         throw new UnavailableError(
           `${this.#own.id} does not reach ${caller} at ${member.address}: ${problem}`,
@@ -519,7 +525,7 @@ class InitWaiter {
 
   async #statusOf(peer: MemberOption): Promise<NodeStatus | undefined> {
     try {
-      const response = await this.#call(peer, (connection, options) =>
+      const response = await this.#memberCaller.call(peer, (connection, options) =>
         connection.call({ type: 'status', group: groupId(this.#own.group) }, options),
       );
       this.#refusals.delete(peer.id);
@@ -530,8 +536,7 @@ class InitWaiter {
       if (error instanceof IdentityMismatchError) this.#unjoinable.set(peer.id, error.message);
       else this.#unjoinable.delete(peer.id);
       // Otherwise the member is down, or waits too.
-      const isRefused = error instanceof ProtocolError || ['UNAUTHENTICATED', 'PERMISSION_DENIED'].includes(error.code);
-      if (isRefused && this.#peers.includes(peer)) {
+      if ((isDenial(error) || error instanceof ProtocolError) && this.#peers.includes(peer)) {
         const refusal = readFailure(error);
         if (this.#refusals.get(peer.id)?.message !== error.message)
           this.#options.onRefused?.(peer.id, error.message, refusal);
@@ -592,29 +597,29 @@ class InitWaiter {
 
   async #describe(peer: MemberOption, space = 0): Promise<WaitingNode> {
     const own = this.#own;
-    const node = await this.#call(peer, (connection, options) =>
-      describeWaitingNode(connection, options, own.id, space),
-    ).catch((error: unknown) => {
-      if (error instanceof MethodNotFoundError)
-        throw new IdentityMismatchError(
-          `${peer.id} belongs to a cluster already, or bootstraps automatically. For a new cluster, start every ` +
-            'member with an empty directory and the same settings',
-        );
-      if (!(error instanceof RaftError) || error instanceof StorageFullError) throw error;
-      if (error.code === 'UNAUTHENTICATED' || error.code === 'PERMISSION_DENIED')
-        throw errorWithReason(
-          InvalidArgumentError,
-          `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
-            'that have the role read',
-          'PEER_DENIES_READ',
-        );
-      const reason =
-        peer.id === own.id
-          ? `${own.id} does not respond at its own address in the members, ${peer.address}`
-          : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
-      const cause = error instanceof AbortedError ? `no response within ${SURVEY_TIMEOUT_MS} ms` : error.message;
-      throw new UnavailableError(`${reason}: ${cause}`, 'not_applied', error);
-    });
+    const node = await this.#memberCaller
+      .call(peer, (connection, options) => describeWaitingNode(connection, options, own.id, space))
+      .catch((error: unknown) => {
+        if (error instanceof MethodNotFoundError)
+          throw new IdentityMismatchError(
+            `${peer.id} belongs to a cluster already, or bootstraps automatically. For a new cluster, start every ` +
+              'member with an empty directory and the same settings',
+          );
+        if (!(error instanceof RaftError) || error instanceof StorageFullError) throw error;
+        if (isDenial(error))
+          throw errorWithReason(
+            InvalidArgumentError,
+            `${peer.id} does not let ${own.id} read: ${error.message}. With an access file, nodes need certificates ` +
+              'that have the role read',
+            'PEER_DENIES_READ',
+          );
+        const reason =
+          peer.id === own.id
+            ? `${own.id} does not respond at its own address in the members, ${peer.address}`
+            : `every initial member must run, and ${own.id} cannot ask ${peer.id}`;
+        const cause = error instanceof AbortedError ? `no response within ${SURVEY_TIMEOUT_MS} ms` : error.message;
+        throw new UnavailableError(`${reason}: ${cause}`, 'not_applied', error);
+      });
     if (node.id !== peer.id) throw new InvalidArgumentError(`${peer.address} is ${node.id}, not ${peer.id}`);
     if (node.name !== own.name)
       throw new InvalidArgumentError(`${peer.address} waits for the cluster "${node.name}", not for "${own.name}"`);
@@ -636,29 +641,5 @@ class InitWaiter {
           : `${own.id} and ${peer.id} have different backups to restore: give them the same, or only one of them any`,
       );
     return node;
-  }
-
-  async #call<T>(
-    { address }: MemberOption,
-    call: (connection: ClientConnection, options: CallOptions) => Promise<T>,
-    timeout = SURVEY_TIMEOUT_MS,
-  ): Promise<T> {
-    const { clients, credential } = this.#options;
-    const controller = new AbortController();
-    const abort = (): void => controller.abort();
-    let timer = this.#clock.setTimer(SURVEY_TIMEOUT_MS, abort);
-    this.#calls.add(controller);
-    let connection: ClientConnection | undefined;
-    try {
-      connection = await clients.connect(address, { signal: controller.signal });
-      // The member is alive. On a long link, the dial alone takes most of the timeout.
-      timer.cancel();
-      timer = this.#clock.setTimer(timeout, abort);
-      return await call(connection, { signal: controller.signal, ...(credential !== undefined && { credential }) });
-    } finally {
-      timer.cancel();
-      this.#calls.delete(controller);
-      await connection?.close();
-    }
   }
 }
