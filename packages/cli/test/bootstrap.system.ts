@@ -69,7 +69,7 @@ describe('the bootstrap of served nodes', () => {
     await stop('n1');
     await leader();
     rmSync(path.join(folder, 'n1'), { recursive: true });
-    const { failed } = await start('n1', { members: membersOf('n1') });
+    const { failed } = await start('n1', { members: membersOf('n1'), autoRenew: false });
     expect(await failed).to.include({ code: 'STORE_REFUSED' });
   });
 
@@ -79,20 +79,21 @@ describe('the bootstrap of served nodes', () => {
     await leader();
     await stop('n1');
     for (const id of IDS) await start(id, { members: membersOf(...IDS) });
-    await until(() => logged('a member runs another cluster') === 2, 'both new nodes say why they wait');
-    expect((await leader()).status()).to.include({ id: 'n1', clusterId: host.clusterId });
-    expect(logged('editing the list adds no node')).to.equal(1);
+    expect(logged('waits to be added to the cluster')).to.equal(2);
+    expect([...servers.values()].map((server) => server.host.clusterId)).to.deep.equal(IDS.map(() => host.clusterId));
+    expect((await leader()).status()).to.include({ id: 'n1' });
   });
 
-  it('stops a cluster that the added nodes have made while the old one was down, as soon as that is back', async () => {
+  it('lets the added nodes make no cluster while the old one is down, or after it is back', async () => {
     const quick = { members: membersOf(...IDS), heartbeatInterval: 20, electionTimeoutMin: 200 };
     await start('n1', { members: membersOf('n1') });
     await leader();
     await stop('n1');
-    const second = [await start('n2', quick), await start('n3', quick)];
-    await until(() => groups().every((group) => group.status().commitIndex > 0), 'the two have bootstrapped');
+    for (const id of ['n2', 'n3']) await start(id, quick);
+    await until(() => logged('waits until all members have started') === 2, 'both say that they wait');
     await start('n1', quick);
-    for (const { failed } of second) expect((await failed).message).to.include('second cluster');
+    await until(() => logged('a member runs another cluster') === 2, 'both say why they wait');
+    expect(groups().map((group) => group.status().term > 0)).to.deep.equal([false, false, true]);
   });
 
   it('waits for raftctl init if it is manual, and finds its cluster again with any list of members', async () => {
@@ -173,13 +174,13 @@ describe('the bootstrap of served nodes', () => {
     expect(await failed).to.include({ code: 'STORE_REFUSED', isOldCopy: true });
   });
 
-  it('refuses a directory that still waits for an automatic bootstrap, which would go on without init', async () => {
-    await start('n1', { members: membersOf(...IDS) });
+  it('opens a directory that still waits for its members, but not with other members', async () => {
+    const { host } = await start('n1', { members: membersOf(...IDS) });
     await stop('n1');
-    const refusal = await start('n1', { members: membersOf(...IDS), bootstrap: 'manual' }).catch(
-      (error: unknown) => error,
-    );
+    const refusal = await start('n1', { members: membersOf('n1') }).catch((error: unknown) => error);
     expect(refusal).to.include({ code: 'IDENTITY_MISMATCH' });
+    const reopened = await start('n1', { members: membersOf(...IDS), bootstrap: 'manual' });
+    expect(reopened.host.clusterId).to.equal(host.clusterId);
   });
 
   it('creates no cluster with a member that has another cluster name', async () => {

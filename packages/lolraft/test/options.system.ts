@@ -145,23 +145,27 @@ describe('a list of members that has grown', function () {
     expect(n2.raft.clusterId).to.equal(n1.raft.clusterId);
   });
 
-  it('stops a new node that came up first', async () => {
+  it('lets a new node that came up first wait, and says what to do', async () => {
     const members = await afterOneNode();
     const n2 = await nodes.start(new Counter(), { id: 'n2', members });
     await nodes.start(new Counter(), { members });
-    await nodes.logged('starts no second one');
-    await until(() => n2.raft.status().failure !== undefined, 'it has stopped');
+    await nodes.logged('delete the empty data directory of this node');
+    expect(n2.raft.status()).to.include({ leader: undefined, term: 0 });
+    await n2.close();
+    rmSync(path.join(nodes.folder, 'n2'), { recursive: true });
+    expect(await (await nodes.start(new Counter(), { id: 'n2', members })).write(1)).to.equal(42);
   });
 
-  it('is rejected with advice about the options of start if it is a different list', async () => {
+  it('is rejected under another name, which a folder without one gets back from its id', async () => {
     const members = await afterOneNode();
     expect((await failure(nodes.start(new Counter(), { members, cluster: 'other' }))).message).to.include(
       'was made with another cluster name',
     );
     // A folder of an older build has no name.
     rmSync(path.join(nodes.folder, 'n1', 'cluster-name'));
+    await (await nodes.start(new Counter(), { members: only(members, 'n1') })).close();
     expect((await failure(nodes.start(new Counter(), { members, cluster: 'other' }))).message).to.include(
-      'was made with another cluster name or other members',
+      'was made with another cluster name',
     );
   });
 });
@@ -204,13 +208,9 @@ describe('the option restore', function () {
     const members = await freeMembers(['m1', 'm2', 'm3']);
     const m2 = await nodes.start(new Counter(), { id: 'm2', members });
     const m1 = await nodes.start(new Counter(), { id: 'm1', members, restore });
-    await until(() => m2.raft.status().failure !== undefined, 'm2 has stopped');
+    await nodes.logged('give all members the same name, token, members and backup to restore');
     await m2.close();
-    const advice = 'give every first member the same file as restore';
-    expect(nodes.hasLogged(advice)).to.equal(true);
-    // The folder of m2 is in use by now, and that of m3 is new.
-    for (const id of ['m2', 'm3'])
-      expect((await failure(nodes.start(new Counter(), { id, members }))).message).to.include(advice);
+    expect((await failure(nodes.start(new Counter(), { id: 'm3', members }))).message).to.include('backup to restore');
     await nodes.start(new Counter(), { id: 'm3', members, restore });
     rmSync(path.join(nodes.folder, 'm2'), { recursive: true });
     await nodes.start(new Counter(), { id: 'm2', members, restore });
@@ -230,7 +230,7 @@ describe('the option restore', function () {
     await (await nodes.start(new Counter(), { ...common, id: 'm1', restore })).close();
     const m1 = await nodes.start(new Counter(), { ...common, id: 'm1' });
     await nodes.start(new Counter(), { ...common, id: 'm2', restore });
-    await nodes.logged(`${common.members['m3']} runs another cluster, which did not begin with the backup`);
+    await nodes.logged(/a member runs another cluster.*peer: m3/);
     expect((await failure(m1.write(0, { timeout: 1_500 }))).code).to.equal('DEADLINE_EXCEEDED');
     await m3.close();
     rmSync(path.join(nodes.folder, 'm3'), { recursive: true });

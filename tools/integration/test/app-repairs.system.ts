@@ -63,7 +63,7 @@ describe('raftctl and a declared app', function () {
     expect([counter.runs, await node.queries.count()]).to.deep.equal([1, 0]);
   });
 
-  it('recover makes a folder that starts with the printed id, and that new nodes can join', async () => {
+  it('recover makes a folder that starts with or without the printed id, and that new nodes can join', async () => {
     const at = async () => `ws://127.0.0.1:${await freePort()}`;
     const open = (id: string, members: Record<string, string>, more = {}) =>
       start({ id, members, app, folder: path.join(folder, id), endOnSignals: false, log: () => undefined, ...more });
@@ -86,8 +86,12 @@ describe('raftctl and a declared app', function () {
     const { stdout } = await raftctl('recover', path.join(folder, 'n1'), '--into', recovered, '--yes-i-know');
     const clusterId = /is now cluster ([0-9a-f]+),/.exec(stdout)?.[1];
     const members = { n1: address, n4: await at() };
-    expect(await open('n1', before, { folder: recovered }).catch(String)).to.include('set the option clusterId');
-    expect(await open('n1', members, { clusterId }).catch(String)).to.include('needs the folder of --into');
+    const unnamed = await open('n1', before, { folder: recovered });
+    await unnamed.close();
+    expect(unnamed.raft.clusterId).to.equal(clusterId);
+    expect(await open('n1', members, { clusterId }).catch(String)).to.include(
+      'needs the directory that the recovery has written',
+    );
     await using survivor = await open('n1', members, { clusterId, folder: recovered });
     expect(await survivor.commands.add()).to.equal(2);
     expect(await new Promise((resolve) => survivor.lead(({ token }) => resolve(token)))).to.be.above(lastToken);

@@ -50,7 +50,7 @@ describe('kvs serve --join', function () {
     }, 'a member responds in time');
     expect(other.node('n2').process?.exit).to.deep.equal({ code: 1, signal: null });
     expect(other.log('n2')).to.match(
-      /kvs: the data directory belongs to cluster [0-9a-f]{32}, and ws:\S+ to cluster [0-9a-f]{32}: name members of the former, or join with a new directory/,
+      /kvs: the data directory \S+ belongs to cluster [0-9a-f]{32}, and ws:\S+ to cluster [0-9a-f]{32}: name members of the former, or join with a new directory/,
     );
   });
 

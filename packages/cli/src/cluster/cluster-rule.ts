@@ -20,7 +20,7 @@ export function clusterRule(settings: Settings, hasShards: boolean, restoresIfEm
     clusterId,
     bootstrap: isManual ? 'manual' : initial === 'new' ? 'auto' : 'never',
     ...(hasMembers && { name, derivedFrom: { name, token } }),
-    hasToken: token !== '',
+    token: token === '' ? undefined : token,
     allowsUnnamedPeers: true,
     // A node with data cannot tell whether a group that it lacks exists elsewhere. So only `initial` creates one.
     addsGroups: initial === 'new' && (isManual || !hasShards),

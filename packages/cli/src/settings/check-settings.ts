@@ -132,6 +132,9 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     throw new InvalidArgumentError(
       'clusterId does not go with join: its members say which cluster it is. Remove one of the two',
     );
+  // The data directory records each of them as a line.
+  for (const key of ['clusterName', 'clusterToken'])
+    if (String(raw[key]).trim().includes('\n')) fail(key, 'one line of text', raw[key]);
   const dataDir = pathOf(raw, 'dataDir') ?? `data/${id}`;
   const storage =
     raw['storage'] === undefined ? undefined : choice(raw, 'storage', 'memory', [...STORAGE_NAMES, 'memory']);

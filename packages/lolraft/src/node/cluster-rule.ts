@@ -41,8 +41,11 @@ export function clusterRule(options: CheckedOptions, network: Network, stores: S
   };
 }
 
-function whyNoInit({ transport }: CheckedOptions, { address }: Network): string | undefined {
-  if (hasPortZero(address)) return `"raftctl init" cannot reach ${address}: the manual bootstrap needs a fixed port`;
+function whyNoInit(options: CheckedOptions, network: Network): string | undefined {
+  const [{ transport }, { address }] = [options, network];
+  // With `restoreIfEmpty` alone, the node sends itself the request, and needs no port for that.
+  if (hasPortZero(address) && bootstrapOf(options, network) === 'manual')
+    return `"raftctl init" cannot reach ${address}: the manual bootstrap needs a fixed port`;
   if (typeof transport !== 'object') return undefined;
   return (
     'this node is empty and must wait for its cluster. It then listens twice, so transport must be a function, ' +

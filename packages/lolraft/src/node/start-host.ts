@@ -130,12 +130,13 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
             checkRestoredBefore(stored, stores.name, options);
             return undefined;
           }
+          const restore = await kind.openBackup(await fetch(source));
           // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
           if (kind.group === DIRECTORY && cluster.bootstrap === 'auto' && cluster.members.length === 1)
             throw new InvalidArgumentError(
               `to restore shards on one member, set bootstrap: 'manual' and run "raftctl init"`,
             );
-          return await kind.openBackup(await fetch(source));
+          return restore;
         },
       },
       archive: options.drill === true && !initializesItself(options.backup, source) ? undefined : options.backup,

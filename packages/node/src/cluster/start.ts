@@ -47,7 +47,7 @@ export async function followStartPlan(rule: ClusterRule, options: StartOptions, 
     rule,
     store: classifyStore(stored),
     storeText: rule.storeText,
-    storedName: folder === undefined ? undefined : await readStoredName(folder),
+    ...(folder !== undefined && (await readStoredName(folder))),
     found: rule.fixed?.(stored.store),
     hasBackup: restore !== undefined,
     archive: archive && 'unknown',
@@ -69,8 +69,12 @@ export async function followStartPlan(rule: ClusterRule, options: StartOptions, 
       const cluster = { ...(name !== undefined && { name }), ...plan.membership.cluster };
       return { type: plan.type, membership: { ...plan.membership, cluster }, restore };
     }
-    if (plan.type === 'gather' && plan.fact === 'peers') facts = { ...facts, peers: await probePeers(search) };
-    else if (plan.type === 'gather' && plan.fact === 'firstPeer')
+    if (plan.type === 'gather' && plan.fact === 'peers') {
+      const peers = await probePeers(search);
+      if (peers.length === 0 && rule.join !== undefined)
+        log.info({ cluster: stored.identity?.cluster }, 'no member responds yet; using the stored cluster id');
+      facts = { ...facts, peers };
+    } else if (plan.type === 'gather' && plan.fact === 'firstPeer')
       facts = { ...facts, peers: [await findCluster(search, rule.joinTimeout, log)] };
     else if (plan.type === 'gather') {
       const former = finding?.type;
@@ -99,7 +103,8 @@ async function recordName(
   { store, storedName }: StartFacts,
   type: FinalPlan['type'],
 ): Promise<void> {
-  const { name, folder } = rule;
-  if (name === undefined || folder === undefined || name === storedName) return;
-  if (type !== 'open' || store.identity?.cluster === derivedId(rule)) await writeStoredName(folder, name);
+  const { name, token, folder } = rule;
+  if (name === undefined || folder === undefined) return;
+  const isProved = storedName === undefined && store.identity?.cluster === derivedId(rule);
+  if (type !== 'open' || isProved) await writeStoredName(folder, name, token);
 }

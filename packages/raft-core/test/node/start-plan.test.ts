@@ -128,7 +128,7 @@ describe('planStart', () => {
       ['new', {}, { peers: [peer('derived', 'c')], archive: 'unreadable' }, 'join derived, existing'],
       ['new', {}, { peers: [peer('other', 'c')] }, 'join other, existing'],
       ['new', {}, { peers: [peer('other', 'c'), peer('derived', 'c')] }, 'join derived, existing'],
-      ['new', { hasToken: true }, { peers: [peer('other', 'd'), peer('derived', 'c')] }, 'join derived, existing'],
+      ['new', { token: 't' }, { peers: [peer('other', 'd'), peer('derived', 'c')] }, 'join derived, existing'],
     ]);
   });
 
@@ -185,6 +185,7 @@ describe('planStart', () => {
 
   const REFUSALS: readonly (readonly [what: string, ...Row])[] = [
     ['the store of another node', 'foreign', MANUAL, {}, 'the data directory belongs to node n2, not to n1'],
+    ['a store of another token', 'led', { token: 't' }, { storedName: 'c', storedToken: 'u' }, 'another cluster token'],
     ['a store of another name', 'led', {}, { storedName: 'd', storeText: 'f' }, 'f was made with another cluster name'],
     ['a store with another id', 'led', { ...NEVER, clusterId: IDS.other }, {}, `not to ${IDS.other}`],
     ['a store that no member to join shares', 'led', JOIN, { peers: [peer('other', 'c')] }, 'and n2 to cluster'],
@@ -199,8 +200,8 @@ describe('planStart', () => {
     ['a store that was prepared for other members', 'prepared', {}, {}, 'another name or other members'],
     ['a member of another name', 'new', {}, { peers: [peer('other', 'd')] }, 'n2 runs the cluster "d", not "c"'],
     ['a member without a name', 'new', {}, { peers: [peer('other', undefined)] }, 'n2 runs another service'],
-    ['a member with another token', 'new', { hasToken: true }, { peers: [peer('other', 'c')] }, 'begins none'],
-    ['a member that prepares another cluster', 'new', {}, { peers: [peer('other', 'c', false)] }, 'begins none'],
+    ['a member with another token', 'new', { token: 't' }, { peers: [peer('other', 'c')] }, 'begins none'],
+    ['a member that prepares another cluster', 'new', {}, { peers: [peer('other', 'c', false)] }, 'spelled alike'],
     ['an unknown cluster', 'new', { allowsUnnamedPeers: true }, { peers: [peer('other', undefined)] }, 'begins none'],
     [
       'to join shards of another name',
@@ -222,7 +223,7 @@ describe('planStart', () => {
   });
 
   it('begins a cluster in no other combination, and never lets a store with groups wait', () => {
-    const rules: Partial<StartRule>[] = [{}, { hasToken: true }, MANUAL, { ...MANUAL, whyNoInit: '?' }, NEVER, JOIN];
+    const rules: Partial<StartRule>[] = [{}, { token: 't' }, MANUAL, { ...MANUAL, whyNoInit: '?' }, NEVER, JOIN];
     const peers = [peer('derived', 'c', false), peer('derived', 'c'), peer('other', 'c', false), peer('other', 'd')];
     const all = (Object.keys(STORES) as Store[]).flatMap((name) =>
       rules.flatMap((rule) =>

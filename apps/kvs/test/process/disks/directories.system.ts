@@ -29,10 +29,10 @@ describe('kvs serve and its directory', function () {
       await node.stop();
       const otherNode = await node.failToStart({ id: 'n2' });
       expect(otherNode.code).to.equal(1);
-      expect(otherNode.stderr).to.match(/^kvs: the data directory belongs to node n1, not to n2/);
+      expect(otherNode.stderr).to.match(/^kvs: the data directory \S+ belongs to node n1, not to n2/);
       const otherCluster = await node.failToStart({ token: 'green' });
       expect(otherCluster.code).to.equal(1);
-      expect(otherCluster.stderr).to.match(/^kvs: the data directory belongs to cluster [0-9a-f]{32}, but/);
+      expect(otherCluster.stderr).to.match(/^kvs: the data directory \S+ was made with another cluster token/);
       await node.start();
       await put(node.client, 'key', 'again');
     });

@@ -36,8 +36,8 @@ export interface StartRule {
   readonly derivedFrom?: ClusterName | undefined;
   /** The id that the cluster must have. */
   readonly clusterId?: string | undefined;
-  /** Whether the user tells clusters of one name apart by a token. A peer's name then does not identify the cluster. */
-  readonly hasToken?: boolean | undefined;
+  /** The token by which the user tells clusters of one name apart. A peer's name then does not identify the cluster. */
+  readonly token?: string | undefined;
   /** Whether the nodes of this cluster may state no name, as those that have only `join`. */
   readonly allowsUnnamedPeers?: boolean | undefined;
   /** Whether `members` may name any nodes of the cluster, so that a node which joins cannot derive the id. */
@@ -64,6 +64,8 @@ export interface StartFacts {
   readonly storeText?: string | undefined;
   /** The name of the cluster for which the store was made, if the store has recorded it. */
   readonly storedName?: string | undefined;
+  /** The token that the store has recorded beside that name. */
+  readonly storedToken?: string | undefined;
   /** The cluster with which a wait has ended. */
   readonly found?: Membership | undefined;
   /** Whether the node has a backup to restore, from its options or from a client. */
@@ -153,13 +155,16 @@ function planRestart(facts: StartFacts, cluster: string): StartPlan {
 }
 
 /** Why the options contradict a store of `cluster`. */
-function refusalOfStore({ rule, store, storedName, hasBackup }: StartFacts, cluster: string): string | undefined {
+function refusalOfStore(facts: StartFacts, cluster: string): string | undefined {
+  const { rule, store, storedName, storedToken, hasBackup } = facts;
   const { name = storedName, clusterId = cluster, derivedFrom, bootstrap } = rule;
   if (storedName !== undefined && storedName !== name)
     return (
       `was made with another cluster name, ${JSON.stringify(storedName)}, and not with ${JSON.stringify(name)}: ` +
       'use that name, or another directory'
     );
+  if (bootstrap === 'auto' && storedToken !== undefined && storedToken !== (rule.token ?? storedToken))
+    return 'was made with another cluster token: use that token, or another directory';
   if (clusterId !== cluster)
     return (
       `belongs to cluster ${cluster}, not to ${clusterId}: correct the cluster id, or use another directory. After a ` +
@@ -223,8 +228,9 @@ function planByPeers({ rule, peers }: StartFacts): StartPlan | undefined {
 
 /** A peer whose id or name shows that it is in the cluster of this node. */
 function ownPeer(rule: StartRule, peers: readonly PeerFacts[]): PeerFacts | undefined {
-  const { name, hasToken = false } = rule;
-  const named = hasToken || name === undefined ? undefined : peers.find(({ clusterName }) => clusterName === name);
+  const { name, token } = rule;
+  const named =
+    token !== undefined || name === undefined ? undefined : peers.find(({ clusterName }) => clusterName === name);
   return peers.find(({ clusterId }) => clusterId === derivedId(rule)) ?? named;
 }
 

@@ -72,8 +72,8 @@ export const START: readonly Mutant[] = [
     'the-plan-joins-a-cluster-of-another-token',
     'rule 19: a node takes part only in its own cluster',
     'start-plan',
-    'hasToken || name === undefined',
-    "(hasToken && name === '') || name === undefined",
+    'token !== undefined || name === undefined',
+    "token === '' || name === undefined",
   ),
   bootstrap(
     'the-plan-joins-the-cluster-of-another-app',
