@@ -88,9 +88,9 @@ export class BootstrapCheck {
 
   /** Resolves once the archive can be read, or `signal` fires. */
   async untilReadable(signal: AbortSignal): Promise<void> {
-    for (let attempts = 1; !signal.aborted; attempts++) {
+    for (let attempts = 1; ; attempts++) {
       await sleep(backoff(RETRY, attempts, Math.random), signal);
-      if (!signal.aborted && (await this.read(true, signal)).type !== 'unreadable') return;
+      if (signal.aborted || (await this.read(true, signal)).type !== 'unreadable') return;
     }
   }
 

@@ -226,7 +226,7 @@ export class ClusterInit {
       } catch (error) {
         if (!request.canRetry()) throw error;
         // The earlier problem says more than the timeout does.
-        if (this.#signal.aborted && isInterrupted(error)) break;
+        if (this.#requestSignal.aborted && isInterrupted(error)) break;
         if (error instanceof MethodNotFoundError) {
           first = new UnavailableError(
             `${address} does not wait for this command, and knows no leader. On loopback, a new cluster begins by ` +
