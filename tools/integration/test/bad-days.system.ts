@@ -119,21 +119,19 @@ for (const [kind, [script, ...own]] of Object.entries(SERVERS))
       await serves();
     });
 
-    it('that has lost its disk is not ready, and names the command', async () => {
-      await logs([/raftctl (shards )?renew/], () => {
-        cluster.wipe('n3');
-        return cluster.launch('n3', command('n3'));
-      });
-      expect(await get('n3', 'readyz')).to.not.match(/^200/);
+    it('that has lost its disk is renewed by itself', async () => {
+      await cluster.terminate('n3');
+      cluster.wipe('n3');
+      await cluster.start('n3', command('n3'));
       await serves();
     });
 
-    it('bootstraps no second cluster, and says how to join the first', async () => {
-      await logs([/runs another cluster/, /raftctl add/], () => {
+    it('with another cluster name bootstraps no second cluster, and says what differs', async () => {
+      await logs([/runs the cluster .+tally.+, not .+second/], () => {
         cluster.wipe('n3');
         return cluster.launch('n3', command('n3', authority, 'second'));
       });
-      expect(await get('n3', 'readyz')).to.not.match(/^200/);
+      expect((await cluster.node('n3').process?.exited)?.code).to.equal(1);
       await serves();
     });
   });

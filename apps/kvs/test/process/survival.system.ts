@@ -147,14 +147,14 @@ describe('three processes', function () {
   });
 
   // This test must be the last: it leaves the cluster with two nodes.
-  it('a voter with a wiped directory is refused with advice, and the others continue', async () => {
+  it('a voter with a wiped directory is refused with advice if renewals are off, and the others continue', async () => {
     const { cluster, writes } = processes;
     const before = writes.acknowledged;
     await writes.many(20, 1);
     const victim = await processes.follower();
     await cluster.kill(victim.id);
     cluster.wipe(victim.id);
-    const process = await cluster.launch(victim.id);
+    const process = await cluster.launch(victim.id, [...cluster.node(victim.id).command!, '--auto-renew', 'false']);
     expect(await process.exited).to.deep.equal({ code: 1, signal: null });
     const lastLine = process.logTail(1)[0];
     expect(lastLine).to.match(/^kvs: the cluster knows another data directory under the id/);
