@@ -106,7 +106,7 @@ describe('a cluster that is restored from a file', function () {
 
   it('explains what to do if a node was first started without the file', async () => {
     await clusterOf(POT, 'n1', {});
-    expect(await clusterOf(POT, 'n1', { restore: file })).to.include('The directory has no data: delete it');
+    expect(await clusterOf(POT, 'n1', { restore: file })).to.include('It has no data: delete it');
   });
 
   it('has an id that depends on the file also with placed groups, and keeps it', async () => {
@@ -208,7 +208,7 @@ describe('a cluster that is restored from a file', function () {
     expect(early).to.include({ code: 'INVALID_ARGUMENT' });
     const last = await write(await start('last', { restore: file, restoreIndex: MAX_RESTORE_INDEX }));
     expect(last.index).to.be.above(MAX_RESTORE_INDEX);
-    expect(() => checkSettings(POT, { id: 'n1', members: 'n1=ws://x:1', restoreIndex: 9 })).to.throw(
+    expect(() => checkSettings(POT, { id: 'n1', members: 'n1=ws://localhost:1', restoreIndex: 9 })).to.throw(
       /restoreIndex needs restore/,
     );
     const tooFar = { id: 'n1', members: 'n1=ws://x:1', restore: file, restoreIndex: MAX_RESTORE_INDEX + 1 };

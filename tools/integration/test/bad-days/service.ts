@@ -60,6 +60,7 @@ export class Service {
     await Promise.all(IDS.map((id) => this.restart(id)));
     const { code, err } = await this.raftctl('init', '--timeout', '100s');
     expect(code, err).to.equal(0);
+    for (const id of IDS) this.#logStarts.set(id, this.cluster.log(id).length);
   }
 
   get connection(): Connection {
