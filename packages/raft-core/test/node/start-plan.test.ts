@@ -197,7 +197,7 @@ describe('planStart', () => {
       'without the backup',
     ],
     ['a backup for a store with a record', 'recorded', {}, { hasBackup: true }, 'without the backup'],
-    ['a store that was prepared for other members', 'prepared', {}, {}, 'another name or other members'],
+    ['a store that was prepared for other members', 'prepared', {}, {}, 'other members'],
     ['a member of another name', 'new', {}, { peers: [peer('other', 'd')] }, 'n2 runs the cluster "d", not "c"'],
     ['a member without a name', 'new', {}, { peers: [peer('other', undefined)] }, 'n2 runs another service'],
     ['a member with another token', 'new', { token: 't' }, { peers: [peer('other', 'c')] }, 'begins none'],

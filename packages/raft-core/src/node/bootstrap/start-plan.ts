@@ -66,6 +66,8 @@ export interface StartFacts {
   readonly storedName?: string | undefined;
   /** The token that the store has recorded beside that name. */
   readonly storedToken?: string | undefined;
+  /** The voters at the base of the store's log. */
+  readonly storedMembers?: readonly MemberOption[] | undefined;
   /** The cluster with which a wait has ended. */
   readonly found?: Membership | undefined;
   /** Whether the node has a backup to restore, from its options or from a client. */
@@ -175,9 +177,13 @@ function refusalOfStore(facts: StartFacts, cluster: string): string | undefined 
     return `was made by a start without the backup, so the backup cannot be restored. ${restart}`;
   // Such a store would wait for the members of its first start, and not for those of the options.
   const isEdited = derivedFrom !== undefined && rule.clusterId === undefined && derivedId(rule) !== cluster;
-  if (store.kind === 'prepared' && isEdited)
-    return `was made for a new cluster with another name or other members. ${restart}`;
+  if (store.kind === 'prepared' && isEdited && listText(facts.storedMembers ?? []) !== listText(rule.members))
+    return `was made for a new cluster with other members. ${restart}`;
   return undefined;
+}
+
+function listText(members: readonly MemberOption[]): string {
+  return JSON.stringify(members.map(({ id, address }) => [id, address]).sort());
 }
 
 function planJoin(facts: StartFacts): StartPlan {
