@@ -140,9 +140,8 @@ export class Service {
     for (const line of this.cluster.log(id).slice(this.#logStarts.get(id)).split('\n')) {
       const [, kind, severity, subject] = /kind\W+(\w+)\W+severity\W+(\w+)(?:\W+subject\W+(\w+))?/.exec(line) ?? [];
       if (kind !== undefined) open[line.includes('problem ended') ? 'delete' : 'add'](keyOf(severity, kind, subject));
-      // A node says in a line of its own what it waits for, and no line ends that.
-      if (/this node waits for its cluster|no empty cluster is created/.test(line))
-        open.add(keyOf('error', 'waiting', id));
+      // A node says in a line of its own what it waits for. The rewording leaves its command as it is.
+      if (kind === undefined && line.includes('raftctl init')) open.add(keyOf('error', 'waiting', id));
     }
     return distinct(open);
   }
