@@ -55,6 +55,8 @@ describe('a node without the option bootstrap', function () {
     const [n1] = await Promise.all([run('n1'), run('n2')]);
     await nodes.logged(new RegExp(`n1: .*${WAITS_FOR_MEMBERS}: not connected with n3`));
     expect(n1.raft.status()).to.include({ leader: undefined, term: 0 });
+    // A problem that lasts this long would be logged.
+    expect((await failure(n1.commands.add(0, { timeout: 6_000 }))).code).to.equal('DEADLINE_EXCEEDED');
     await run('n3');
     expect(await n1.commands.add(1)).to.equal(1);
     expect(nodes.lines.filter((line) => line.startsWith('n1: '))).to.have.length(1);

@@ -124,7 +124,12 @@ export interface ReloadOptions {
   readonly access?: AccessPolicy | undefined;
 }
 
-const OPTION_NAMES = { tls: '`tls`', authority: '`tls.ca`', policy: '`access`', insecure: '`insecure: true`' };
+const OPTION_NAMES = {
+  tls: '`tls`',
+  authority: '`tls.ca`',
+  policy: '`access`',
+  insecure: '`insecure: true` on the transport',
+};
 
 /** A placeholder for validating a name pattern before the cluster id is known. */
 const ANY_CLUSTER = '0'.repeat(32) as ClusterId;

@@ -53,6 +53,7 @@ describe('kvs and lock without --bootstrap', function () {
         id,
         serve('kvs', id, '--listen', `${DISGUISED_LOOPBACK}:${port}`, '--insecure', 'true', ...access),
       );
+    await logged('n1', 'Without TLS, this is normal');
     expect(call('raftctl', 'init', ...admin).output).to.include('is created');
     expect(call('kvs', 'put', 'a', '1', ...admin).status).to.equal(0);
     await cluster.terminate('n2');
@@ -99,6 +100,7 @@ describe('kvs and lock without --bootstrap', function () {
     cluster = await new ProcessCluster().add('n1', 'n2');
     await cluster.start('n1', serve('kvs', 'n1'));
     await logged('n1', 'waits until all members have started');
+    expect(call('raftctl', 'init', '--timeout', '2s').output).to.include('before you remove a directory');
     expect(cluster.log('n1')).to.not.match(/"level":"(warn|error)"/);
   });
 });

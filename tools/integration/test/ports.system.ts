@@ -122,6 +122,8 @@ describe('the ports of kvs and lock', () => {
       statusOf(`http://127.0.0.1:${httpPort}${path}`, { headers }),
     );
     expect(await Promise.all(statuses)).to.deep.equal([403, 200, 200]);
+    const sessions = `http://127.0.0.1:${httpPort}/v1/namespaces/default/sessions`;
+    expect(await statusOf(sessions, { headers, body: '{}' })).to.equal(403);
     expect(cluster.log('n1')).to.include('the JSON API is not served');
   });
 

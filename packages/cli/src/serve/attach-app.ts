@@ -1,4 +1,4 @@
-import { jsonHttpResponse, type Route } from '@lolraft/node';
+import { type HttpResponse, jsonHttpResponse, type Route } from '@lolraft/node';
 import { isAtForeignName, type Monitoring, type NodeSecurity } from '@lolraft/node/internal';
 import { PermissionDeniedError, type RaftHost, UnauthenticatedError } from '@lolraft/raft-core';
 import { DEFAULT_NODE_NAME, NodeName, nodeNameOf } from '@lolraft/transport-kit';
@@ -84,9 +84,10 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
 }
 
 /** A route of the same path that only says why the API is not served. */
-function withheld({ method, path }: Route): Route {
+function withheld(route: Route): Route {
   const body = { code: 'PERMISSION_DENIED', message: NO_API, outcome: 'not_applied', retryable: false };
-  return { method, path, handle: () => jsonHttpResponse(body, 403) };
+  const refuse = (): HttpResponse => jsonHttpResponse(body, 403);
+  return { ...route, admit: refuse, handle: refuse };
 }
 
 /**

@@ -30,7 +30,7 @@ export function logWaiting(
   for (const { id: member, group, membership } of host.status()) {
     if (membership.members.length > 0) continue;
     const groupFlag = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
-    const command = `raftctl add ${member} ${host.address}${groupFlag} --endpoints ${others.join()}`;
+    const command = `raftctl add ${member} ${host.address}${groupFlag} --endpoints ${others.join() || 'ADDRESS'}`;
     const renewal = autoRenew ? 'the leader renews it in a few seconds' : `raftctl renew ${member}${groupFlag}`;
     const hint = `for a dead member, use raftctl replace; if this node is a member that lost its disk: ${renewal}`;
     notice(log, { group, hint }, `waits to be added to the cluster: ${command}`);

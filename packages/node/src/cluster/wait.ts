@@ -10,10 +10,13 @@ import {
   UnavailableError,
   waitForInit,
 } from '@lolraft/raft-core';
-import { refusalOfPeer } from '@lolraft/raft-core/internal';
+import { hasReason, refusalOfPeer } from '@lolraft/raft-core/internal';
 import type { ArchiveFinding, BootstrapCheck } from '../archive/bootstrap-check.js';
 import { type Log, notice } from '../log/log.js';
 import type { ClusterRule } from './membership.js';
+
+const WITHOUT_TLS =
+  '. Without TLS, this is normal: the node joins a member that dials it, or for a new cluster waits for "raftctl init"';
 
 export interface WaitOptions extends Omit<InitOptions, 'members' | 'hooks'> {
   readonly group: string;
@@ -91,7 +94,10 @@ export async function waitForCluster(
     onConflict: ({ code, message }) => log.error({ code }, withAdvice(message)),
     onRefused: (peer, why, refusal) =>
       log.warn(
-        { peer, why: `${why}: ${refusalRemedy(refusal, id, peer).advice}` },
+        {
+          peer,
+          why: `${why}: ${refusalRemedy(refusal, id, peer).advice}${hasReason(refusal, 'ACCESS_DENIED') ? WITHOUT_TLS : ''}`,
+        },
         'cannot ask a member for its cluster',
       ),
     // `read` rejects only if the node stops, which ends the wait too.

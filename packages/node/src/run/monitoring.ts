@@ -63,12 +63,9 @@ export class Monitoring {
     this.#timer = setInterval(() => {
       this.#problems.poll();
       // A node that waits for its cluster has said so once. The checks of an app without a cluster mean nothing.
-      if (this.#awaitsMembers()) return;
-      const { problems } = this.#problems.latest();
-      problemLog.update(
-        this.#hasStarted ? problems : problems.filter(({ kind }) => kind !== 'waiting'),
-        performance.now(),
-      );
+      const problems = this.#awaitsMembers() ? [] : this.#problems.latest().problems;
+      const logged = this.#hasStarted ? problems : problems.filter(({ kind }) => kind !== 'waiting');
+      problemLog.update(logged, performance.now());
     }, POLL_INTERVAL).unref();
   }
 

@@ -50,9 +50,11 @@ export function portAccess({ name, hosts, tls, hasPolicy, acceptsPeers, insecure
       `or set ${optionNames.insecure} if something else protects the network`,
   });
   const credentials = `${optionNames.policy} or ${optionNames.authority}`;
-  if (tls === undefined && hasPolicy) return refused('tokens would reach it in plain text', `Set ${optionNames.tls}`);
+  const addresses = acceptsPeers ? ', and use wss: or grpcs: addresses' : '';
+  if (tls === undefined && hasPolicy)
+    return refused('tokens would reach it in plain text', `Set ${optionNames.tls}${addresses}`);
   if (tls === undefined)
-    return refused('anyone could read and change its data', `Set ${optionNames.tls}, with ${credentials}`);
+    return refused('anyone could read and change its data', `Set ${optionNames.tls}, with ${credentials}${addresses}`);
   if (acceptsPeers && tls.require === 'nobody')
     return refused('anyone could act as a node', "Require certificates of 'peers' instead of 'nobody'");
   if (hasPolicy) return { type: 'allowed' };

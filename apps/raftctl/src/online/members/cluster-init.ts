@@ -229,9 +229,9 @@ export class ClusterInit {
         if (this.#requestSignal.aborted && isInterrupted(error)) break;
         if (error instanceof MethodNotFoundError) {
           first = new UnavailableError(
-            `${address} does not wait for this command, and knows no leader. On loopback, a new cluster begins by ` +
-              'itself once all its members run: "raftctl status" names the missing ones. Elsewhere, start every ' +
-              'member with an empty directory. If directories were lost, read docs/runbooks/damaged-directory.md',
+            `${address} does not wait for this command, and knows no leader. It may have found a cluster that exists: ` +
+              'run "raftctl status" with all members, and read docs/runbooks/damaged-directory.md before you remove a ' +
+              'directory. On loopback, a new cluster begins by itself once all its members run',
             'not_applied',
           );
           break;
