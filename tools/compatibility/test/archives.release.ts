@@ -50,8 +50,9 @@ for (const release of releases('archives'))
         await awaitArchive(cluster, service);
         await cluster.stop();
         const { clusters } = await verifyHistories(cluster, service);
-        // The restart brings a second backup.
-        if (!service.isSharded) expect(clusters.at(-1)?.backups).to.have.length(2);
+        // The restart brings a second backup, unless the first is of a log of changes and records the same app build.
+        const recordsBuild = name.startsWith('ledger-changes') && release !== '1e64c76';
+        if (!service.isSharded) expect(clusters.at(-1)?.backups).to.have.length(recordsBuild ? 1 : 2);
         await restore();
         expect(await service.contents(restored))
           .to.equal(contents)
