@@ -42,11 +42,11 @@ export function clusterRule(options: CheckedOptions, network: Network, stores: S
 }
 
 function whyNoInit(options: CheckedOptions, network: Network): string | undefined {
-  const [{ transport }, { address }] = [options, network];
+  const { address } = network;
   // With `restoreIfEmpty` alone, the node sends itself the request, and needs no port for that.
   if (hasPortZero(address) && bootstrapOf(options, network) === 'manual')
     return `"raftctl init" cannot reach ${address}: the manual bootstrap needs a fixed port`;
-  if (typeof transport !== 'object') return undefined;
+  if (typeof options.transport !== 'object') return undefined;
   return (
     'this node is empty and must wait for its cluster. It then listens twice, so transport must be a function, ' +
     'such as () => new GrpcTransport(options)'

@@ -74,3 +74,14 @@ describe('the rule for ports', () => {
       .with.property('code', 'INVALID_ARGUMENT');
   });
 });
+
+describe('the refusal of a port without TLS', () => {
+  it('names the secure schemes only if nodes connect to that port', () => {
+    const optionNames = { tls: 'tls', authority: 'ca', policy: 'access', insecure: 'insecure' };
+    const port = { name: 'the port', hosts: ['n1'], tls: undefined, insecure: false, optionNames };
+    for (const hasPolicy of [true, false]) {
+      expect(() => checkPorts([{ ...port, hasPolicy, acceptsPeers: true }])).to.throw('wss: or grpcs:');
+      expect(() => checkPorts([{ ...port, hasPolicy, acceptsPeers: false }])).to.throw(/^(?!.*wss:)/);
+    }
+  });
+});
