@@ -244,6 +244,16 @@ export class FrameTransport implements Transport {
     this.#carrier.checkAddress(address);
   }
 
+  checkOwnAddress(address: string): void {
+    // A placeholder is no address at which anybody could reach the node.
+    if (!URL.canParse(address)) return;
+    const own = this.dataPort;
+    const port = { ...own, hosts: [...own.hosts, hostOf(address)] };
+    checkPorts([port]);
+    if (portAccess(port).type === 'needsCertificate' && !this.#gate.needsCertificate)
+      throw new InvalidArgumentError(`others reach this node at ${address}: give that to its transport as advertise`);
+  }
+
   async start(identity: LocalIdentity, handlers: TransportHandlers): Promise<void> {
     if (this.#state === 'closing') throw new ClosedError('the transport');
     if (this.#state !== 'new') throw new InvalidArgumentError('the transport has been started already');

@@ -1,6 +1,6 @@
 // How processes of kvs and lock begin, join and open a cluster if no flag names a bootstrap.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type Command, DISGUISED_LOOPBACK, ProcessCluster, until } from '@lolraft/tool-process-kit';
@@ -95,6 +95,23 @@ describe('kvs and lock without --bootstrap', function () {
     await cluster.terminate('n1');
     expect(run(serve('lock', 'n1')).output).to.include('was made with another cluster name');
   });
+
+  for (const hasSnapshot of [false, true])
+    it(`lets lock serve no nameless directory of kvs, ${hasSnapshot ? 'with' : 'without'} a snapshot`, async () => {
+      cluster = await new ProcessCluster().add('n1');
+      await cluster.start('n1', serve('kvs', 'n1'));
+      expect(call('kvs', 'put', 'a', '1').status).to.equal(0);
+      if (hasSnapshot)
+        expect(call('raftctl', 'snapshot', 'save', path.join(cluster.folder, 'saved.lol')).status).to.equal(0);
+      await cluster.terminate('n1');
+      const { dataDir } = cluster.node('n1');
+      rmSync(path.join(dataDir, 'cluster-name'));
+      const refused = run(serve('lock', 'n1'));
+      expect(refused.status, refused.output).to.not.equal(0);
+      expect(refused.output).to.include(hasSnapshot ? 'APP_FAILED' : 'was made with another cluster name or token');
+      await cluster.start('n1', serve('kvs', 'n1'));
+      expect(call('kvs', 'get', 'a').output).to.include('1');
+    });
 
   it('logs no warning and no error while it waits for a member', async () => {
     cluster = await new ProcessCluster().add('n1', 'n2');

@@ -1,4 +1,5 @@
 import type { ClusterRule } from '@lolraft/node/internal';
+import { clusterIdOf } from '@lolraft/raft-core';
 import type { Settings } from '../settings/settings.js';
 
 /**
@@ -12,6 +13,9 @@ export function clusterRule(settings: Settings, hasShards: boolean, restoresIfEm
   // A node without members need not be given the name of its cluster.
   const hasMembers = members.length > 0;
   const isManual = hasMembers && (settings.bootstrap === 'manual' || restoresIfEmpty);
+  const repeatsBootstrap = hasMembers && !hasShards && !settings.choosesManual && (clusterId ?? join) === undefined;
+  // Stored by 885903f: an id from a name or token with spaces around it.
+  const written = { name: settings.clusterName, token: settings.clusterToken };
   return {
     id,
     members,
@@ -20,6 +24,7 @@ export function clusterRule(settings: Settings, hasShards: boolean, restoresIfEm
     clusterId,
     bootstrap: isManual ? 'manual' : initial === 'new' ? 'auto' : 'never',
     ...(hasMembers && { name, derivedFrom: { name, token } }),
+    idsOf: repeatsBootstrap ? (first) => [{ name, token }, written].map((each) => clusterIdOf(each, first)) : undefined,
     token: token === '' ? undefined : token,
     allowsUnnamedPeers: true,
     // A node with data cannot tell whether a group that it lacks exists elsewhere. So only `initial` creates one.

@@ -213,7 +213,7 @@ function bootstrapSettings(
   raw: RawSettings,
   { members, join, clusterId: cluster, restore, restoreIndex }: Settings,
   ports: readonly ServedPort[],
-): Pick<Settings, 'bootstrap' | 'initial'> {
+): Pick<Settings, 'bootstrap' | 'choosesManual' | 'initial'> {
   const addresses = join ?? members.map((member) => member.address);
   const bootstrap = choice(raw, 'bootstrap', defaultBootstrap(addresses, ports), ['auto', 'manual']);
   const joins = cluster !== undefined || join !== undefined;
@@ -224,5 +224,5 @@ function bootstrapSettings(
     );
   if (restore === undefined && restoreIndex !== undefined && bootstrap !== 'manual')
     throw new InvalidArgumentError('restoreIndex needs restore: other clusters begin with the first index');
-  return { bootstrap, initial };
+  return { bootstrap, choosesManual: raw.bootstrap !== undefined && bootstrap === 'manual', initial };
 }

@@ -26,6 +26,8 @@ export interface Settings {
   readonly initial: 'new' | 'existing';
   /** `manual`: an empty directory waits for `raftctl init`, or for a cluster among `members`. Absent: `auto`. */
   readonly bootstrap?: 'auto' | 'manual';
+  /** @internal Whether the user has set `bootstrap` to `manual`. */
+  readonly choosesManual?: boolean;
   /** See `HostOptions.autoRenew`. Default: true. */
   readonly autoRenew?: boolean;
   readonly groups: readonly string[];

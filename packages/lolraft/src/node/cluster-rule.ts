@@ -1,5 +1,5 @@
 import { type ClusterRule, defaultBootstrap, initializesItself, type Membership } from '@lolraft/node/internal';
-import { clusterIdOf } from '@lolraft/raft-core';
+import { clusterIdOf, type MemberOption } from '@lolraft/raft-core';
 import { DIRECTORY } from './check-stored.js';
 import { hasPortZero, type Network } from './network.js';
 import type { CheckedOptions } from './options.js';
@@ -17,8 +17,8 @@ export function clusterRule(options: CheckedOptions, network: Network, stores: S
   const { cluster: name, clusterId, join = false } = options;
   const { id, members } = network;
   const hasShards = group === DIRECTORY;
-  // The addresses tell apart two clusters with one name, such as a test's and the real one.
-  const addresses = JSON.stringify(members.map(({ address }) => address).sort());
+  const addresses = tokenOf(members);
+  const repeatsBootstrap = !hasShards && options.bootstrap !== 'manual' && clusterId === undefined && !join;
   const isManual = bootstrapOf(options, network) === 'manual' || initializesItself(options.backup, options.restore);
   const isDevelopment = 'dev' in options && options.dev === true;
   const noInit = whyNoInit(options, network);
@@ -32,6 +32,7 @@ export function clusterRule(options: CheckedOptions, network: Network, stores: S
     bootstrap: onlyJoins ? 'never' : isManual ? 'manual' : 'auto',
     // A node with shards must not take part in the cluster of the same app without them.
     derivedFrom: { name, token: hasShards ? `${addresses} shards` : addresses },
+    idsOf: repeatsBootstrap ? (first) => [clusterIdOf({ name, token: tokenOf(first) }, first)] : undefined,
     needsPeerToJoin: hasShards,
     whyNoInit: noInit,
     storeText: stores.name,
@@ -39,6 +40,11 @@ export function clusterRule(options: CheckedOptions, network: Network, stores: S
     joinTimeout: JOIN_TIMEOUT,
     fixed: isDevelopment ? (store) => developmentCluster(name, network, store) : undefined,
   };
+}
+
+/** The addresses tell apart two clusters with one name, such as a test's and the real one. */
+function tokenOf(members: readonly MemberOption[]): string {
+  return JSON.stringify(members.map(({ address }) => address).sort());
 }
 
 function whyNoInit(options: CheckedOptions, network: Network): string | undefined {

@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
-import { type DataPort, FrameTransport, hostOf, parseListen, portAccess } from '@lolraft/node/internal';
-import { InvalidArgumentError, type Transport } from '@lolraft/raft-core';
+import { type DataPort, FrameTransport, hostOf, parseListen } from '@lolraft/node/internal';
+import { type Transport } from '@lolraft/raft-core';
 import type { CheckedOptions } from './options.js';
 
 const OPTION_NAMES = {
@@ -16,7 +16,7 @@ const OPTION_NAMES = {
  * @throws {InvalidArgumentError}
  */
 export function dataPortsOf(options: CheckedOptions, address: string, own: Transport | undefined): DataPort[] {
-  if (own !== undefined) return own instanceof FrameTransport ? [reachedAt(own.dataPort, address)] : [];
+  if (own !== undefined) return own instanceof FrameTransport ? [reachedAt(own, address)] : [];
   const { tls, tlsCert, tlsCa, tlsRequire, access, accessFile, insecure } = options;
   return [
     {
@@ -31,12 +31,9 @@ export function dataPortsOf(options: CheckedOptions, address: string, own: Trans
   ];
 }
 
-/** @throws {InvalidArgumentError} if the transport would not demand the certificates that this address needs. */
-function reachedAt(own: DataPort, address: string): DataPort {
-  const port = { ...own, hosts: [...own.hosts, hostOf(address)] };
-  if (portAccess(port).type === 'needsCertificate' && portAccess(own).type === 'allowed')
-    throw new InvalidArgumentError(`others reach this node at ${address}: give that to its transport as advertise`);
-  return port;
+function reachedAt(own: FrameTransport, address: string): DataPort {
+  own.checkOwnAddress(address);
+  return { ...own.dataPort, hosts: [...own.dataPort.hosts, hostOf(address)] };
 }
 
 /** Where the default transport listens. */

@@ -49,6 +49,7 @@ export class Monitoring {
   #sources: readonly MetricSource[] = [];
   #hasStarted = false;
   #awaitsMembers = (): boolean => false;
+  #hasElected = (): boolean => false;
 
   constructor(options: MonitoringOptions) {
     this.#options = options;
@@ -64,7 +65,8 @@ export class Monitoring {
       this.#problems.poll();
       // A node that waits for its cluster has said so once. The checks of an app without a cluster mean nothing.
       const problems = this.#awaitsMembers() ? [] : this.#problems.latest().problems;
-      const logged = this.#hasStarted ? problems : problems.filter(({ kind }) => kind !== 'waiting');
+      // Before the first election, `init` may still be on its way to the other members.
+      const logged = this.#hasElected() ? problems : problems.filter(({ kind }) => kind !== 'waiting');
       problemLog.update(logged, performance.now());
     }, POLL_INTERVAL).unref();
   }
@@ -131,6 +133,7 @@ export class Monitoring {
     this.#page?.attach(host, () => app.overview?.());
     this.#hasStarted = true;
     this.#awaitsMembers = () => groups.some((group) => awaitsMembers(host, groupId(group)));
+    this.#hasElected = () => groups.every((group) => host.groups.get(groupId(group))?.status().term !== 0);
   }
 
   /**

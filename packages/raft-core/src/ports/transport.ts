@@ -199,6 +199,12 @@ export interface Transport {
   checkAddress?(address: string): void;
 
   /**
+   * Optional: checks the address that the node's options give for the node itself. Called before `start`.
+   * @throws {InvalidArgumentError} if callers who reach the node there could act without a credential.
+   */
+  checkOwnAddress?(address: string): void;
+
+  /**
    * Replaces the set of peers to stay connected to. An outgoing connection to an unlisted peer closes once its queued
    * messages are sent. An incoming one is left for the peer to close. If a peer's address changes, the old connection
    * closes and the new address is dialled.

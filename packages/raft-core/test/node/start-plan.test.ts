@@ -37,6 +37,7 @@ const STORES = {
   mixed: withGroups(group(UNBOUND), group()),
   restoring: withGroups(group(UNBOUND, 9)),
   led: withGroups(group(UNBOUND, 0, 1), group()),
+  begun: withGroups(group(UNBOUND, 0, 1)),
   compacted: withGroups(group(BOUND, 9)),
 } satisfies Record<string, StoredState>;
 
@@ -57,6 +58,7 @@ describe('classifyStore', () => {
       'mixed: mixed',
       'restoring: used',
       'led: used, bootstrapped',
+      'begun: used, bootstrapped',
       'compacted: used, bootstrapped',
     ]);
   });
@@ -171,6 +173,11 @@ describe('planStart', () => {
       ['led', {}, { storedName: 'c', hasBackup: true, archive: 'backup' }, 'open stored, existing'],
       ['recorded', MANUAL, { hasBackup: true }, 'open stored, existing'],
       ['vacated', {}, {}, 'open stored, existing'],
+      ['begun', { idsOf: () => [IDS.other, IDS.stored] }, {}, 'open stored, existing'],
+      ['begun', { idsOf: () => [IDS.other] }, { storedName: 'c' }, 'open stored, existing'],
+      ['led', { idsOf: () => [IDS.other] }, {}, 'open stored, existing'],
+      ['recorded', { idsOf: () => [IDS.other] }, {}, 'open stored, existing'],
+      ['restoring', { idsOf: () => [IDS.other] }, {}, 'open stored, new'],
       ['bound', {}, { hasJoinedShards: true }, 'open stored, existing'],
       ['restoring', {}, {}, 'open stored, new'],
       ['restoring', MANUAL, {}, 'open stored, existing'],
@@ -197,7 +204,14 @@ describe('planStart', () => {
       'without the backup',
     ],
     ['a backup for a store with a record', 'recorded', {}, { hasBackup: true }, 'without the backup'],
-    ['a store that was prepared for other members', 'prepared', {}, {}, 'other members'],
+    [
+      'a store that was prepared for other members',
+      'prepared',
+      { members: [{ id: 'n1', address: 'n9' }] },
+      {},
+      'other members',
+    ],
+    ['a store without a name whose id shows another one', 'begun', { idsOf: () => [IDS.other] }, {}, 'name or token'],
     ['a member of another name', 'new', {}, { peers: [peer('other', 'd')] }, 'n2 runs the cluster "d", not "c"'],
     ['a member without a name', 'new', {}, { peers: [peer('other', undefined)] }, 'n2 runs another service'],
     ['a member with another token', 'new', { token: 't' }, { peers: [peer('other', 'c')] }, 'begins none'],

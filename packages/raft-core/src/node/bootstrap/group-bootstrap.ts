@@ -128,3 +128,12 @@ export function checkAddresses(
 ): void {
   for (const { id, address } of members) if (id !== own) transport.checkAddress?.(address);
 }
+
+/** Lets the transport check the address at which `members` say that others reach this node. */
+export function checkOwnAddress(
+  own: string,
+  members: readonly MemberOption[],
+  transport: Pick<CheckedHostOptions['transport'], 'checkOwnAddress'>,
+): void {
+  for (const { id, address } of members) if (id === own) transport.checkOwnAddress?.(address);
+}

@@ -25,7 +25,7 @@ import type { MountedService } from '../../ports/mounted-service.js';
 import type { RaftStorage } from '../../ports/storage.js';
 import type { CallOptions, ClientConnection, ClientTransport, Transport } from '../../ports/transport.js';
 import { bootstrapConfiguration, type MemberOption } from './bootstrap.js';
-import { checkAddresses } from './group-bootstrap.js';
+import { checkAddresses, checkOwnAddress } from './group-bootstrap.js';
 import {
   describeWaitingNode,
   decodeInitRequest,
@@ -202,6 +202,7 @@ class InitWaiter {
     const stopListening = onAbort(signal, abort);
     try {
       checkAddresses(this.#own.id, members, transport);
+      checkOwnAddress(this.#own.id, members, transport);
       // The start may wait long for a host name. Closing the transport ends it.
       if (signal?.aborted !== true) await Promise.race([this.#listen(transport, store), ended]);
       this.#listenUntil = this.#clock.now() + (transport.capabilities.redialTime ?? 0);

@@ -34,6 +34,11 @@ export interface StartRule {
   readonly name?: string | undefined;
   /** With `members`, this gives the id of a cluster from the automatic bootstrap. */
   readonly derivedFrom?: ClusterName | undefined;
+  /**
+   * The ids that the automatic bootstrap may have given a cluster of this name with these initial members. Undefined if
+   * the options do not have to repeat those of the bootstrap, as when they choose the manual one.
+   */
+  readonly idsOf?: ((initialMembers: readonly MemberOption[]) => readonly string[]) | undefined;
   /** The id that the cluster must have. */
   readonly clusterId?: string | undefined;
   /** The token by which the user tells clusters of one name apart. A peer's name then does not identify the cluster. */
@@ -66,8 +71,6 @@ export interface StartFacts {
   readonly storedName?: string | undefined;
   /** The token that the store has recorded beside that name. */
   readonly storedToken?: string | undefined;
-  /** The voters at the base of the store's log. */
-  readonly storedMembers?: readonly MemberOption[] | undefined;
   /** The cluster with which a wait has ended. */
   readonly found?: Membership | undefined;
   /** Whether the node has a backup to restore, from its options or from a client. */
@@ -172,12 +175,26 @@ function refusalOfStore(facts: StartFacts, cluster: string): string | undefined 
       `belongs to cluster ${cluster}, not to ${clusterId}: correct the cluster id, or use another directory. After a ` +
       'recovery, the survivor needs the directory that the recovery has written, and each other node an empty one'
     );
+  // Stored by 0.4.0 and earlier: without a recorded name, only the id shows for which name the store was made.
+  if (
+    storedName === undefined &&
+    store.initialMembers &&
+    rule.idsOf?.(store.initialMembers).includes(cluster) === false
+  )
+    return (
+      `was made with another cluster name or token than ${JSON.stringify(name)} has: use those of its first start, ` +
+      `or another directory. If the token is lost, name the cluster by its id, ${cluster}`
+    );
   const restart = 'It has no data: delete it, and start the node again';
   if (hasBackup && (store.kind === 'prepared' || (store.kind === 'recorded' && bootstrap === 'auto')))
     return `was made by a start without the backup, so the backup cannot be restored. ${restart}`;
   // Such a store would wait for the members of its first start, and not for those of the options.
   const isEdited = derivedFrom !== undefined && rule.clusterId === undefined && derivedId(rule) !== cluster;
-  if (store.kind === 'prepared' && isEdited && listText(facts.storedMembers ?? []) !== listText(rule.members))
+  if (
+    store.kind === 'prepared' &&
+    isEdited &&
+    listText(store.initialMembers ?? rule.members) !== listText(rule.members)
+  )
     return `was made for a new cluster with other members. ${restart}`;
   return undefined;
 }

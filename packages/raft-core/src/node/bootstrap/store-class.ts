@@ -1,5 +1,6 @@
 import { decodeStoreNotes } from '../../model/store-notes.js';
 import type { StoredGroup, StoredState } from '../../ports/storage.js';
+import type { MemberOption } from './bootstrap.js';
 
 /**
  * What the groups of a store have, in the order in which a store gets there.
@@ -26,6 +27,8 @@ export interface StoreClass {
   readonly hasBootstrapped: boolean;
   /** Whether the node was part of a running service with shards. Such a host may be `empty`, if it got no replica. */
   readonly hasJoinedShards: boolean;
+  /** The members of the automatic bootstrap. They are known while the log of each group begins with the same ones. */
+  readonly initialMembers: readonly MemberOption[] | undefined;
 }
 
 /**
@@ -40,7 +43,15 @@ export function classifyStore(stored: StoredState): StoreClass {
     hasGroups: groups.length > 0,
     hasBootstrapped: groups.some((group) => group.lastIndex !== group.snapshot.index || bindsStores(group)),
     hasJoinedShards: decodeStoreNotes(notes).note !== undefined,
+    initialMembers: initialMembersOf(groups),
   };
+}
+
+function initialMembersOf(groups: readonly StoredGroup[]): readonly MemberOption[] | undefined {
+  const isInitial = (group: StoredGroup): boolean =>
+    group.snapshot.index === 0 && hasVoters(group) && !bindsStores(group);
+  const lists = new Set(groups.map(({ snapshot }) => JSON.stringify(snapshot.configuration.voters)));
+  return lists.size === 1 && groups.every(isInitial) ? groups[0]?.snapshot.configuration.voters : undefined;
 }
 
 function kindOf({ groups, removed = [] }: StoredState): StoreKind {

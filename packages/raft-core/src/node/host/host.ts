@@ -22,7 +22,7 @@ import { NO_CLUSTER } from '../bootstrap/init-service.js';
 import { Forwarder } from '../calls/forwarder.js';
 import { FoundMembers } from './found-members.js';
 import type { RaftGroup } from '../group/group.js';
-import { checkAddresses } from '../bootstrap/group-bootstrap.js';
+import { checkAddresses, checkOwnAddress } from '../bootstrap/group-bootstrap.js';
 import {
   type FencedSurvivor,
   type ForcedRecovery,
@@ -259,6 +259,7 @@ export class RaftHost {
     let host: RaftHost | undefined;
     try {
       const options = checkedOptions(input);
+      checkOwnAddress(options.id, options.members, options.transport);
       const replicas = new ReplicaStorage(options.storage);
       const stored = replicas.adopt(await options.storage.load());
       if (stored.identity === undefined) checkAddresses(options.id, options.members, options.transport);

@@ -124,4 +124,18 @@ export const START: readonly Mutant[] = [
     "this.#own.restored === '' && nodes.some",
     'nodes.some',
   ),
+  bootstrap(
+    'a-store-opens-with-another-token',
+    'rule 19',
+    'start-plan',
+    'storedToken !== (rule.token ?? storedToken)',
+    'storedToken !== (storedToken ?? rule.token)',
+  ),
+  bootstrap(
+    'a-store-without-a-name-opens-under-any',
+    'rule 19',
+    'start-plan',
+    '.includes(cluster) === false',
+    '.includes(cluster) === null',
+  ),
 ];
