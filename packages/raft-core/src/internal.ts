@@ -116,3 +116,5 @@ export {
   versionedGroup,
   type VersionWish,
 } from './node/group/version-raise.js';
+export { refusalOfBuild } from './model/versions.js';
+export { raised } from './consensus/membership/raise.js';

@@ -10,7 +10,7 @@ import {
   RESTORE_GAP,
   type RestoreSource,
 } from '@lolraft/raft-core';
-import { REPLICA_IDS_SINCE, Semaphore } from '@lolraft/raft-core/internal';
+import { Semaphore } from '@lolraft/raft-core/internal';
 import { type Decision, decide, recordOf } from './decide.js';
 import type { CreateGroupOptions } from './options.js';
 import type { Replicas } from './replicas.js';
@@ -158,7 +158,7 @@ export class ReplicaCreator {
 type ReplicaOptions = Omit<NewGroupOptions, 'app'>;
 
 function bootstrapOptions(members: readonly MemberOption[], restore?: RestoreSource): ReplicaOptions {
-  return { initial: 'new', members, restore, clusterVersion: REPLICA_IDS_SINCE };
+  return { initial: 'new', members, restore };
 }
 
 function usedNameError(id: GroupId, file: string): GroupExistsError {

@@ -1,5 +1,5 @@
 import type { MountedService, RaftHost } from '@lolraft/raft-core';
-import { type FencedSurvivor, type Inspected, ERAS_SINCE } from '@lolraft/raft-core/internal';
+import { type FencedSurvivor, type Inspected } from '@lolraft/raft-core/internal';
 import { type AdminCaller, adminCaller, adminMethod } from './admin-methods.js';
 import { type InspectedHost, inspectHost } from './host-state.js';
 
@@ -28,7 +28,7 @@ export function groupRecoveryService(host: RaftHost): MountedService {
       Inspect: adminMethod((): InspectedHost => ({ ...inspectHost(host), canKeepMembers: true })),
       Fence: adminMethod((request: FenceRequest) => host.fenceGroup(request.group, request)),
       Force: adminMethod((request: ForceRequest) =>
-        host.recoverGroup(request.group, { ...request, removed: [], commands: [], clusterVersion: ERAS_SINCE }),
+        host.recoverGroup(request.group, { ...request, removed: [], commands: [] }),
       ),
     },
   };

@@ -65,6 +65,8 @@ export interface Identity {
   readonly precedence?: number;
   /** The members of an automatic bootstrap. Absent: not known, or this node alone. */
   readonly initialMembers?: readonly NodeId[] | undefined;
+  /** The version of the cluster that the group belongs to, or `new` while that has not begun. Default: the floor. */
+  readonly clusterVersion?: (() => number | 'new') | undefined;
   /** See `RaftApp.commandAfterRestore`. */
   readonly commandAfterRestore?: ((term: number) => RestoreCommand) | undefined;
   /** Whether that command depends on the app's state: see `RaftApp.previewLog`. */

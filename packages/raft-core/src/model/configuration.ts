@@ -2,7 +2,7 @@ import { CorruptionError, InvalidArgumentError, UnknownEntryError } from './erro
 import { checkGroupSettings, DEFAULT_GROUP_SETTINGS, type GroupSettings } from './group-settings.js';
 import { storeId, type NodeId, type StoreId } from './ids.js';
 import { memberId } from './replica-ids.js';
-import { CLUSTER_VERSION, CLUSTER_VERSION_MAX } from './versions.js';
+import { CLUSTER_VERSION_MAX, CLUSTER_VERSION_MIN } from './versions.js';
 
 /** One node of a configuration. */
 export interface Member {
@@ -97,7 +97,7 @@ export const BLANK_CONFIGURATION: Configuration = {
   voters: [],
   outgoing: [],
   learners: [],
-  clusterVersion: CLUSTER_VERSION,
+  clusterVersion: CLUSTER_VERSION_MIN,
 };
 
 export function isBlank({ voters, outgoing, learners }: Configuration): boolean {

@@ -3,8 +3,6 @@ import { type Configuration, findMember, MAX_REMOVED, membersOf, type Removal } 
 import type { NodeId, StoreId } from './ids.js';
 import { isNumbered, numberOfReplica } from './replica-ids.js';
 
-/** The cluster version since which a removed id can return. An older build would forget its removal. */
-const RETURNS_SINCE = 7;
 /** In milliseconds. A removal with a wrong date would revoke too few certificates, or those of the future. */
 export const MAX_CLOCK_SKEW = 300_000;
 
@@ -62,15 +60,14 @@ export function dateRemovals(
   return { ...after, removals: [...removals.values()].filter(({ id, returned }) => returned ?? removed.has(id)) };
 }
 
-/** Takes the members off the list of removed ids. The first return raises the cluster version. */
+/** Takes the members off the list of removed ids. */
 export function recordReturns(configuration: Configuration): Configuration {
-  const { removed = [], removals = [], clusterVersion } = configuration;
+  const { removed = [], removals = [] } = configuration;
   const isMember = (id: NodeId): boolean => findMember(configuration, id) !== undefined;
   if (!removed.some(isMember)) return configuration;
   return {
     ...configuration,
     removed: removed.filter((id) => !isMember(id)),
     removals: removals.map((removal) => (isMember(removal.id) ? { ...removal, returned: true } : removal)),
-    clusterVersion: Math.max(clusterVersion, RETURNS_SINCE),
   };
 }

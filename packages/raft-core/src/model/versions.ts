@@ -7,6 +7,8 @@ export interface VersionRange {
   readonly min: number;
   /** The highest supported cluster version. */
   readonly max: number;
+  /** @internal A lower floor, with which a test runs a node like one of an earlier release. */
+  readonly floor?: number;
 }
 
 /** The capabilities of a peer's build, from its handshake. */
@@ -15,12 +17,25 @@ export interface PeerBuild extends VersionRange {
   readonly rests?: boolean;
 }
 
-/** The cluster version that this build bootstraps with. */
-export const CLUSTER_VERSION = 1;
-/** The cluster versions that this build supports. */
+/** The floor: the highest cluster version of the release before. A leader raises a lower group to it. */
+export const CLUSTER_VERSION = 10;
+/** The cluster versions that this build supports. Stored configurations may have any of them. */
 export const CLUSTER_VERSION_MIN = 1;
-export const CLUSTER_VERSION_MAX = 10;
+export const CLUSTER_VERSION_MAX = 11;
 export const BUILD_VERSIONS: VersionRange = { min: CLUSTER_VERSION_MIN, max: CLUSTER_VERSION_MAX };
+
+export function floorOf({ max, floor = Math.min(CLUSTER_VERSION, max) }: VersionRange): number {
+  return floor;
+}
+
+/** Why a node of this build takes no part in a cluster with that peer. Undefined if the peer supports the floor. */
+export function refusalOfBuild(peer: string, peerMax: number, ownMax: number): string | undefined {
+  if (peerMax >= CLUSTER_VERSION || ownMax < CLUSTER_VERSION) return undefined;
+  return (
+    `${peer} runs a build without cluster version ${CLUSTER_VERSION}, which cannot run beside lol ${BUILD}. Stop all ` +
+    'nodes, upgrade them, and then start them'
+  );
+}
 
 /** The package version, for display. */
 export const BUILD = '0.5.0';

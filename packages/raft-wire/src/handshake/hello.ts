@@ -65,7 +65,7 @@ export interface HelloRefused {
 
 /**
  * - `protocol_version`: there is no common protocol version.
- * - `cluster_version`: the dialler's build does not support the cluster's version.
+ * - `cluster_version`: the dialler's build lacks the responder's floor of cluster versions.
  * - `wrong_cluster`, `wrong_node`: the dialler meant to reach another one.
  * - `same_node`: the dialler has the responder's id.
  * - `store_refused`: the dialler's node id is bound to another store (rule 19).

@@ -19,7 +19,6 @@ import {
 import type { DirectoryClient } from '../client/directory-client.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardMap } from '../directory/shard-map.js';
-import { RECOVERY_SINCE } from '../group/orders.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { HostNote } from '../host/host-note.js';
 import type { HostAgent } from '../host/host-agent.js';
@@ -137,7 +136,7 @@ async function force(deps: RecoveryDeps, { group, from, term, removed, command }
   const { host } = deps.running();
   const end = 'replica' in from ? await createEmpty(deps, group, from.replica) : from;
   const commands = [Buffer.from(command, 'base64')];
-  const recovery = { ...end, term, removed, commands, clusterVersion: RECOVERY_SINCE };
+  const recovery = { ...end, term, removed, commands };
   await host.recoverGroup(group, recovery);
 }
 

@@ -1,5 +1,5 @@
 import type { LocalIdentity, NodeId, PeerIdentity } from '@lolraft/raft-core';
-import { NO_CLUSTER, because, type Failure, groundsOf } from '@lolraft/raft-core/internal';
+import { NO_CLUSTER, because, type Failure, groundsOf, refusalOfBuild } from '@lolraft/raft-core/internal';
 import {
   chooseProtocol,
   type Hello,
@@ -37,8 +37,8 @@ export function agreeOnProtocol(hello: Hello): number | HelloRefused {
 }
 
 /**
- * The refusal for an incoming peer, if any. Checks only cluster and identity, never membership: a voter responds to
- * any node (rule 8), and the logs determine membership.
+ * The refusal for an incoming peer, if any. Checks only cluster, identity and build, never membership: a voter
+ * responds to any node (rule 8), and the logs determine membership.
  */
 export function checkHello(hello: PeerHello, local: LocalIdentity): HelloRefused | undefined {
   const { identity, target } = hello;
@@ -54,7 +54,8 @@ export function checkHello(hello: PeerHello, local: LocalIdentity): HelloRefused
     const intent = target === identity.node ? 'asked which node has this address' : `meant to reach ${target}`;
     return { ...refusal('wrong_node', `${identity.node} ${intent}, and reached ${local.node}`), node: local.node };
   }
-  return undefined;
+  const outdated = refusalOfBuild(identity.node, identity.clusterVersionMax, local.clusterVersionMax);
+  return outdated === undefined ? undefined : refusal('cluster_version', outdated);
 }
 
 /** Checks that a dial has reached `target`. Returns the reason if it has not. */
@@ -65,7 +66,7 @@ export function checkHelloReply(reply: PeerAccepted, target: NodeId, local: Loca
   }
   if (identity.node === local.node) return sameNode(identity, local);
   if (identity.node !== target) return `${local.node} meant to reach ${target}, and reached ${identity.node}`;
-  return undefined;
+  return refusalOfBuild(identity.node, identity.clusterVersionMax, local.clusterVersionMax);
 }
 
 function sameNode(other: LocalIdentity, local: LocalIdentity): string {

@@ -1,6 +1,7 @@
 import { EntryKind, type Proposal } from '../../model/entry.js';
 import { configurationEntry } from '../replication/append.js';
-import { recordToAppend } from '../identity/bootstrap.js';
+import { hasEntries, recordToAppend } from '../identity/bootstrap.js';
+import { initialVersion, raised } from '../membership/raise.js';
 import type { ConsensusState } from '../state.js';
 
 /**
@@ -13,18 +14,19 @@ const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload:
 
 /**
  * The entries that a new leader appends first. The bootstrap record leads, so that a node with any entry has it (rule
- * 21). The app's post-restore command follows directly, so no log has a client command without it.
+ * 21). The same entry raises the cluster version. The app's post-restore command follows directly, so no log has a
+ * client command without it.
  */
 export function firstEntries(s: ConsensusState): Proposal[] {
   const record = recordToAppend(s);
   const first = isAfterRestore(s) ? s.identity.commandAfterRestore?.(s.term) : undefined;
-  if (first === undefined) return record === undefined ? [NOOP] : [configurationEntry(record), NOOP];
-  const { payload, clusterVersion } = first;
+  const isFirst = record !== undefined && !hasEntries(s);
   const base = record ?? s.configuration;
-  // The voters stay the same, so this change needs no commit before it.
-  const configuration = base.clusterVersion < clusterVersion ? { ...base, clusterVersion } : record;
-  const entries = first.isVersionOnly === true ? [NOOP] : [{ ...NOOP, kind: EntryKind.Command, payload }, NOOP];
-  return configuration === undefined ? entries : [configurationEntry(configuration), ...entries];
+  const configuration = raised(base, s.build, Math.max(isFirst ? initialVersion(s) : 0, first?.clusterVersion ?? 0));
+  const entries = configuration === base && record === undefined ? [] : [configurationEntry(configuration)];
+  if (first !== undefined && first.isVersionOnly !== true)
+    entries.push({ ...NOOP, kind: EntryKind.Command, payload: first.payload });
+  return [...entries, NOOP];
 }
 
 /** Whether this node, as leader, would ask its app for a command that depends on a state which is still loading. */

@@ -10,6 +10,7 @@ import { catchUpTerm } from '../election/election.js';
 import { RESTORE_TERM_GAP } from '../election/first-entries.js';
 import { isVoter } from '../quorum.js';
 import { configurationEntry } from '../replication/append.js';
+import { initialVersion, raised } from '../membership/raise.js';
 import type { ConsensusState } from '../state.js';
 
 /** What the caller of a recovery has seen. */
@@ -37,8 +38,6 @@ export interface ForcedRecovery extends Inspected {
   readonly survivors?: readonly FencedSurvivor[];
   /** Whether the lost members stay, without their stores. Their certificates then stay valid. Default: false. */
   readonly keepsMembers?: boolean;
-  /** The minimum cluster version after the recovery. */
-  readonly clusterVersion: number;
   /** Commands to append right after the new configuration. They are not validated. */
   readonly commands: readonly Uint8Array[];
 }
@@ -82,12 +81,11 @@ export function planRecovery(s: Readonly<ConsensusState>, address: string, recov
   for (const id of [node, ...learners.map((learner) => learner.id)]) removed.delete(id);
   const { priority } = findMember(former, node) ?? {};
   const next = {
-    ...former,
+    ...raised(former, s.build, initialVersion(s)),
     voters: [{ id: node, address, store, ...(priority !== undefined && { priority }) }],
     outgoing: [],
     learners,
     removed: [...removed].slice(-MAX_REMOVED),
-    clusterVersion: Math.max(former.clusterVersion, recovery.clusterVersion),
   };
   const kept = recovery.keepsMembers === true ? keptMembers(s, removed) : [];
   // The time 0 revokes no certificate, and an earlier removal keeps its time.

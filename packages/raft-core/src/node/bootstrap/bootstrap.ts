@@ -21,7 +21,10 @@ export interface MemberOption {
 }
 
 /** Identifies a cluster: by the name and token from which its id is derived or, for a joining node, by the id. */
-export type ClusterOption = ClusterName | { readonly id: string };
+export type ClusterOption = (ClusterName | { readonly id: string }) & {
+  /** @internal The cluster version with which a new cluster begins. Default: the highest that its members share. */
+  readonly initialVersion?: number | undefined;
+};
 
 export interface ClusterName {
   /** A human-readable name, which is part of the cluster's identity. */
@@ -70,6 +73,7 @@ function initialMembersOf(
 export function bootstrapConfiguration(
   members: readonly MemberOption[],
   settings: Partial<BootstrapSettings> = {},
+  clusterVersion = CLUSTER_VERSION,
 ): Configuration {
   if (isBootstrapRecord(members) && members.some(({ initialStore }) => initialStore === undefined))
     throw new InvalidArgumentError('give initialStore for every initial member, or for none');
@@ -81,7 +85,7 @@ export function bootstrapConfiguration(
     })),
     outgoing: [],
     learners: [],
-    clusterVersion: CLUSTER_VERSION,
+    clusterVersion,
     ...(Object.keys(settings).length === 0 ? undefined : { settings }),
   });
 }

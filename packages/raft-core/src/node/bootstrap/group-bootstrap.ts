@@ -87,14 +87,15 @@ export class BootstrapWriter {
  */
 export function initialConfigurationOf(
   name: string,
-  { initial, members = [], restore, clusterVersion }: NewGroupOptions,
+  { initial, members = [], restore }: NewGroupOptions,
   { id, transport }: CheckedHostOptions,
   settings: GroupOptions['settings'],
+  clusterVersion: number,
 ): Configuration {
   if (initial === 'existing') return BLANK_CONFIGURATION;
   const mode: string = initial;
   if (mode !== 'new') throw new InvalidArgumentError(`initial must be 'new' or 'existing', not ${mode}`);
-  const configuration = bootstrapConfiguration(members, settings);
+  const configuration = bootstrapConfiguration(members, settings, clusterVersion);
   if (!members.some((member) => member.id === id))
     throw new InvalidArgumentError(
       `${id} is not among the initial members of group ${name}: create it on those, or join it with initial 'existing'`,
@@ -103,7 +104,7 @@ export function initialConfigurationOf(
   if (restore !== undefined && members.length > 1 && !isBootstrapRecord(members))
     throw new InvalidArgumentError(`restore group ${name} on one host, and add the others as members`);
   checkAddresses(id, members, transport);
-  return clusterVersion === undefined ? configuration : { ...configuration, clusterVersion };
+  return configuration;
 }
 
 /** The number of a new replica. @throws {InvalidArgumentError} */

@@ -29,6 +29,8 @@ export interface WaitingNode {
   readonly acceptsRequest?: boolean | undefined;
   /** Whether it has an archive, which `CheckArchive` reads. */
   readonly hasArchive?: boolean | undefined;
+  /** The highest cluster version that its build supports. Absent: the floor. */
+  readonly maxVersion?: number | undefined;
   /** The method that it is running: `Init` or `Restore`. */
   readonly running?: string | undefined;
   /** The cluster to which an interrupted bootstrap has bound its storage. */
@@ -59,6 +61,7 @@ function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
         ...(fields['acceptsBackup'] === true && { acceptsBackup: true }),
         ...(fields['acceptsRequest'] === true && { acceptsRequest: true }),
         ...(fields['hasArchive'] === true && { hasArchive: true }),
+        ...(Number.isSafeInteger(fields['maxVersion']) && { maxVersion: Number(fields['maxVersion']) }),
         ...(isText(running) && { running }),
         ...(isText(boundTo) && { boundTo }),
       };
@@ -98,16 +101,29 @@ export async function describeWaitingNode(
 export interface InitRequest {
   /** Whether a member whose archive cannot be read counts as one whose archive has no backup. */
   readonly skipsUnreadableArchive?: boolean | undefined;
+  /** The highest cluster version with which the cluster may begin. */
+  readonly maxVersion?: number | undefined;
 }
 
 const SKIP_UNREADABLE_ARCHIVE = 'skip-unreadable-archive';
+const MAX_VERSION = 'max-version';
 
-function encodeInitRequest({ skipsUnreadableArchive }: InitRequest): string {
-  return skipsUnreadableArchive === true ? SKIP_UNREADABLE_ARCHIVE : '';
+/** On the wire it is the query of a URL. */
+function encodeInitRequest({ skipsUnreadableArchive, maxVersion }: InitRequest): string {
+  const fields = [
+    skipsUnreadableArchive === true ? SKIP_UNREADABLE_ARCHIVE : '',
+    maxVersion ? `${MAX_VERSION}=${maxVersion}` : '',
+  ];
+  return fields.filter((field) => field !== '').join('&');
 }
 
 export function decodeInitRequest(bytes: Uint8Array): InitRequest {
-  return { skipsUnreadableArchive: new TextDecoder().decode(bytes) === SKIP_UNREADABLE_ARCHIVE };
+  const fields = new URLSearchParams(new TextDecoder().decode(bytes));
+  const maxVersion = Number(fields.get(MAX_VERSION) ?? NaN);
+  return {
+    skipsUnreadableArchive: fields.has(SKIP_UNREADABLE_ARCHIVE),
+    ...(Number.isSafeInteger(maxVersion) && { maxVersion }),
+  };
 }
 
 /**

@@ -17,7 +17,7 @@ import { clusterId, DEFAULT_GROUP, groupId, nodeId, type StoreId } from '../../m
 import { drawIncarnation } from '../../model/incarnation.js';
 import { checkOptionNames, type OptionNames, REQUIRED } from '../../model/option-names.js';
 import { sha256Hex } from '../../model/sha256.js';
-import { BUILD_VERSIONS } from '../../model/versions.js';
+import { BUILD_VERSIONS, CLUSTER_VERSION } from '../../model/versions.js';
 import { because, errorWithReason, type Failure, withReason } from '../../model/reason.js';
 import { hostOfReplica } from '../../model/replica-ids.js';
 import type { Clock } from '../../ports/clock.js';
@@ -122,7 +122,11 @@ const INIT_OPTIONS: OptionNames<InitOptions> = {
 
 /** The options of `RaftHost.start` or `RaftNode.start` that say which cluster the node is in. */
 export interface Initialized {
-  readonly cluster: { readonly id: string };
+  readonly cluster: {
+    readonly id: string;
+    /** @internal See `ClusterOption`. */
+    readonly initialVersion?: number | undefined;
+  };
   readonly initial: 'new' | 'existing';
   readonly members: readonly MemberOption[];
   /** @internal The backup that a client has sent. */
@@ -151,7 +155,7 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
   const ids = { clusterId: options.clusterId, boundTo: identity?.cluster };
-  const accepts = { acceptsBackup: options.spool !== undefined, acceptsRequest: true };
+  const accepts = { acceptsBackup: options.spool !== undefined, acceptsRequest: true, maxVersion: BUILD_VERSIONS.max };
   const hasArchive = options.hooks !== undefined;
   return await new InitWaiter(options, clock, { ...own, ...ids, ...accepts, hasArchive }).run(store);
 }
@@ -335,10 +339,10 @@ class InitWaiter {
       const nodes = await this.#collect();
       // A cluster that begins from this node's backup is not empty, so a backup in an archive is no obstacle.
       const mayHideBackup = this.#own.restored === '' && nodes.some(({ hasArchive }) => hasArchive);
-      if (!mayHideBackup) return this.#finish(this.#record(nodes));
+      if (!mayHideBackup) return this.#finish(this.#record(nodes, request));
       await this.#checkArchives(nodes, request);
       // The check may take long, so the members are collected again after it.
-      return this.#finish(this.#record(await this.#collect()));
+      return this.#finish(this.#record(await this.#collect(), request));
     };
     const { cluster, initial } = await this.#findOr(create).finally(() => this.#endRequest());
     if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
@@ -433,7 +437,7 @@ class InitWaiter {
     const create = async (): Promise<Uint8Array> => {
       try {
         const backup = await receiveBackup(this.#own, bytes, { spool, clock: this.#clock, signal });
-        const record = this.#record(await this.#collect(backup.space), backup.digest);
+        const record = this.#record(await this.#collect(backup.space), {}, backup.digest);
         checkWaiting();
         this.#finish({ ...record, restore: backup.restore });
         return encodeRestoreResult({ ...backup, clusterId: record.cluster.id });
@@ -582,7 +586,7 @@ class InitWaiter {
   }
 
   /** The cluster id is a hash of the stores, so it is random, and two commands at different members agree on it. */
-  #record(nodes: readonly WaitingNode[], restored = this.#own.restored): Initialized {
+  #record(nodes: readonly WaitingNode[], request: InitRequest, restored = this.#own.restored): Initialized {
     const { members, clusterId: wanted } = this.#options;
     const stores = nodes.map((node) => [node.id, node.store]).sort();
     const cluster = wanted ?? clusterIdWithBackup(sha256Hex(JSON.stringify(['lol cluster 2', stores])), restored);
@@ -593,7 +597,13 @@ class InitWaiter {
           `backup, if it had one, or start ${bound.id} with an empty directory`,
       );
     const record = members.map((member, i) => ({ ...member, initialStore: nodes[i]?.store }));
-    return { cluster: { id: cluster }, initial: 'new', members: record };
+    // The first leader may be elected before it has met all members, so their builds are compared here.
+    const shared = Math.min(request.maxVersion ?? Infinity, ...nodes.map(({ maxVersion = 0 }) => maxVersion));
+    return {
+      cluster: { id: cluster, initialVersion: Math.max(CLUSTER_VERSION, shared) },
+      initial: 'new',
+      members: record,
+    };
   }
 
   async #describe(peer: MemberOption, space = 0): Promise<WaitingNode> {

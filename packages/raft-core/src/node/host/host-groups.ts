@@ -14,13 +14,14 @@ import type { ReceivedEnvelope } from '../../model/messages.js';
 import { isRemoving, REMOVAL_NOTES } from '../../model/notes.js';
 import { hostOfReplica, replicaId } from '../../model/replica-ids.js';
 import { storedMemberName } from '../../model/replica-names.js';
-import type { PeerBuild, VersionRange } from '../../model/versions.js';
+import { floorOf, type PeerBuild, type VersionRange } from '../../model/versions.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import type { StoredGroup, StoredState } from '../../ports/storage.js';
 import type { PeerIdentity } from '../../ports/transport.js';
 import { StoredChecks } from '../comparison/check-entry.js';
 import type { DiskWriter } from '../disk/disk-writer.js';
 import { bootstrapConfiguration, isBootstrapRecord } from '../bootstrap/bootstrap.js';
+import { classifyStore } from '../bootstrap/store-class.js';
 import { RaftGroup } from '../group/group.js';
 import { GroupDriver } from '../group/group-driver.js';
 import {
@@ -127,6 +128,7 @@ export class HostGroups {
   readonly #bootstrapWriter: BootstrapWriter;
   /** The initial members of the groups in the host's options, if they bootstrap automatically. */
   readonly #initialMembers: readonly NodeId[] | undefined;
+  readonly #mayBeginCluster: boolean;
   readonly #removalDates = new RemovalDates(() => dateOf(this.#deps.options.clock));
   #listenUntil = 0;
   #isClosed = false;
@@ -136,7 +138,8 @@ export class HostGroups {
     this.#rejectClosed = reject;
   });
 
-  constructor(deps: GroupsDeps, { store, removed = [] }: StoredState) {
+  constructor(deps: GroupsDeps, stored: StoredState) {
+    const { store, removed = [] } = stored;
     this.#closed.catch(() => undefined);
     this.#deps = deps;
     this.#identity = { node: deps.options.id, store };
@@ -144,6 +147,7 @@ export class HostGroups {
     const { initial, members } = deps.options;
     this.#initialMembers =
       initial === 'new' && !isBootstrapRecord(members) ? members.map(({ id }) => nodeId(id)) : undefined;
+    this.#mayBeginCluster = initial === 'new' && !classifyStore(stored).hasBootstrapped;
     this.#bootstrapWriter = new BootstrapWriter({ clock: deps.options.clock, storage: deps.storage }, deps.disk);
     this.#missing = new MissingGroups(deps.services.events, (group) => this.#stateOf(group));
   }
@@ -169,8 +173,12 @@ export class HostGroups {
       if (stored.has(id)) continue;
       // A store that has other groups but not this one has lost it, including its votes. Only a fresh store may join.
       if (options.initial === 'existing' && known.length > 0) throw new GroupNotFoundError(id);
+      // The version that `init` has chosen is stored, so that it outlasts a crash before the first election.
+      const version = options.cluster.initialVersion ?? floorOf(this.#deps.build);
       const configuration =
-        options.initial === 'existing' ? BLANK_CONFIGURATION : bootstrapConfiguration(options.members, group.settings);
+        options.initial === 'existing'
+          ? BLANK_CONFIGURATION
+          : bootstrapConfiguration(options.members, group.settings, version);
       created.push(await prepareNewGroup(this.#ownerOf(id), configuration, group, options));
     }
     if (created.length > 0) await this.#deps.storage.write(created.map(({ write }) => write));
@@ -278,7 +286,8 @@ export class HostGroups {
     return this.#serialize(id, async () => {
       const { options } = this.#deps;
       const group = options.checkGroup(id, groupOptions);
-      const configuration = initialConfigurationOf(id, groupOptions, options, group.settings);
+      const version = Math.max(floorOf(this.#deps.build), groupOptions.clusterVersion ?? 0);
+      const configuration = initialConfigurationOf(id, groupOptions, options, group.settings, version);
       const replica = replicaOf(id, groupOptions, options.id);
       const former = this.#deps.storage.numberOf(id);
       if (replica <= former) this.#refuseRemoved(id);
@@ -409,6 +418,7 @@ export class HostGroups {
         build,
         precedence: precedenceOf(id),
         initialMembers,
+        clusterVersion: this.#clusterVersion,
         commandAfterRestore,
         restoreNeedsState: options.app.previewLog !== undefined,
         date: this.#removalDates.of,
@@ -429,6 +439,17 @@ export class HostGroups {
     this.#throwIfCancelled(call);
     return new GroupDriver(id, this.#deps.services, options, consensus, checks);
   }
+
+  /** See `Identity.clusterVersion`. The first group that has had a leader stands for the cluster, as `main` does. */
+  readonly #clusterVersion = (): number | 'new' => {
+    let isNew = this.#mayBeginCluster;
+    for (const { consensus } of this.drivers.values()) {
+      const { index, configuration } = consensus.state.configurations.current;
+      if (index > 0) return configuration.clusterVersion;
+      isNew &&= !consensus.state.late;
+    }
+    return isNew ? (this.#deps.options.cluster.initialVersion ?? 'new') : 0;
+  };
 
   #add(driver: GroupDriver): RaftGroup {
     const group = new RaftGroup(driver, this.#end);

@@ -1,6 +1,6 @@
 import { MemorySnapshotBucket } from '@lolraft/memory-kit';
 import { findMember, isJoint, type MemberChange, RaftError, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
-import { eraOf, ERAS_SINCE } from '@lolraft/raft-core/internal';
+import { eraOf } from '@lolraft/raft-core/internal';
 import type { SimRandom } from '../kernel/random.js';
 import { outsideDisk } from '../outside-host.js';
 import type { SimCluster } from '../sim-cluster.js';
@@ -107,7 +107,6 @@ export class ForcedRecoveryCheck {
         keepsMembers,
         removed: [],
         commands: [],
-        clusterVersion: ERAS_SINCE,
       };
       return this.#step(chosen.replica, term, crashChance, (host) => host.recoverGroup('g1', recovery));
     });

@@ -325,8 +325,8 @@ export const DRIVER: readonly Mutant[] = [
     'joining-node-bootstraps',
     'rule 19',
     'node/host/host-groups',
-    "options.initial === 'existing' ? BLANK_CONFIGURATION : bootstrapConfiguration(options.members, group.settings);",
-    'options.members.length === 0 ? BLANK_CONFIGURATION : bootstrapConfiguration(options.members, group.settings);',
+    "const configuration = options.initial === 'existing'",
+    'const configuration = options.members.length === 0',
   ),
   one(
     'a-replica-takes-the-messages-of-a-former-one',

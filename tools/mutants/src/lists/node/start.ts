@@ -114,8 +114,8 @@ export const START: readonly Mutant[] = [
     'init-trusts-the-members-from-before-its-archive-check',
     'rule 21',
     'init',
-    'return this.#finish(this.#record(await this.#collect()));',
-    'return this.#finish(this.#record(nodes));',
+    'return this.#finish(this.#record(await this.#collect(), request));',
+    'return this.#finish(this.#record(nodes, request));',
   ),
   bootstrap(
     'init-restores-no-backup-beside-an-archive',
