@@ -130,6 +130,7 @@ export async function runServe<Own extends object>(
     process.umask(0o077);
     return await run(app, settings);
   }
-  process.stdout.write(`${JSON.stringify({ ...settings, backupEvery: backupPeriodOf(settings) }, undefined, 2)}\n`);
+  const printed = { ...settings, backupEvery: backupPeriodOf(settings), choosesManual: undefined };
+  process.stdout.write(`${JSON.stringify(printed, undefined, 2)}\n`);
   return EXIT.ended;
 }
