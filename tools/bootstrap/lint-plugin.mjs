@@ -149,13 +149,12 @@ const layering = {
       copy:
         "Import what '@lolraft/{{owner}}' exports of '{{specifier}}': with two copies of it in a program, " +
         'their objects are incompatible.',
-      retired: "'{{specifier}}' is retired: import the package that it re-exports.",
       pure: 'consensus/ may not import the driver.',
     },
   },
   create(context) {
     const project = projectOf(context.filename);
-    if (project === undefined || project.name === 'retired') return {};
+    if (project === undefined) return {};
     const { folder, group, name, isSource } = project;
     const manifest = readManifest(folder);
     const runtime = { ...manifest.dependencies, ...manifest.optionalDependencies, ...manifest.peerDependencies };
@@ -181,7 +180,6 @@ const layering = {
       if (packageName.startsWith(scope)) {
         const target = packageName.slice(scope.length);
         if (target === name) return;
-        if (existsSync(path.join(root, 'packages/retired', target))) return report('retired');
         if (/^[^/]+\/[^/]+\/(dist|src)(\/|$)/.test(specifier)) report('deep');
         if (group === 'apps' && isSource && target === 'raft-testkit') return report('layer');
         if (group === 'packages') {

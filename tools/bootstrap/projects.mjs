@@ -15,7 +15,7 @@ export function writeManifest(folder, manifest) {
 
 /** Absolute folders of all workspace projects. */
 export function projectFolders() {
-  const inGroups = ['packages', 'packages/retired', 'apps', 'tools'].flatMap((group) => {
+  const inGroups = ['packages', 'apps', 'tools'].flatMap((group) => {
     const folder = path.join(root, group);
     if (!existsSync(folder)) return [];
     return readdirSync(folder, { withFileTypes: true })

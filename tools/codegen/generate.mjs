@@ -13,7 +13,7 @@ const PBTS = path.join(path.dirname(require.resolve('protobufjs-cli/package.json
 
 const HEADER = '// Generated from proto/ by "npm run codegen". Do not edit.\n';
 /** All generated code shares this copy of protobufjs. That module explains why. */
-const RUNTIME = '@lolraft/proto-kit/protobuf';
+const RUNTIME = '@lolraft/proto-kit/protobuf/internal';
 /**
  * In a `oneof`, the last field received wins. The library's setter deletes all other fields even if they are absent,
  * which took as long as the rest of decoding a call.

@@ -1,7 +1,7 @@
 // What to do instead, for the flags, variables and directories of etcd that kvs does not take.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { environmentName } from '@lolraft/cli/serve';
+import { environmentName } from '@lolraft/cli/serve/internal';
 
 /** The table in docs/reference/etcd.md has the same rows. */
 const COUNTERPARTS: readonly (readonly [flags: readonly string[], advice: string])[] = [

@@ -1,30 +1,26 @@
-import { milliseconds } from '@lolraft/cli';
-import { DEFAULT_MAX_VALUE_BYTES, LESSOR_SERVICE, MAX_VALUE_BYTES, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
+import { milliseconds } from '@lolraft/cli/internal';
+import { DEFAULT_MAX_VALUE_BYTES, MAX_VALUE_BYTES, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
+import { LESSOR_SERVICE } from '@lolraft/kvs-client/internal';
 import {
   type AppBackup,
   choice,
   type RawSettings,
-  HTTP_MEMBERS,
-  httpMembersOf,
   type ImportedBackup,
-  leaderAccess,
-  memberUrlsOf,
   type NodeApp,
-  restoreSource,
   text,
   integer,
 } from '@lolraft/cli/serve';
+import { HTTP_MEMBERS, httpMembersOf, leaderAccess, memberUrlsOf, restoreSource } from '@lolraft/cli/serve/internal';
 import {
   DEFAULT_GROUP,
   type GroupId,
   groupId,
   GroupNotFoundError,
   InvalidArgumentError,
-  invariant,
   type RaftHost,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '@lolraft/sharding';
-import { mayLackUnit, warnOnce } from '@lolraft/raft-core/internal';
+import { mayLackUnit, warnOnce, invariant } from '@lolraft/raft-core/internal';
 import { leaseRelayService } from './api/etcd/leases/relay-service.js';
 import { PORT_SETTINGS, type PortSettings, portSettingsOf } from './api/etcd/port-settings.js';
 import type { KvsApp } from './machine/app.js';

@@ -1,4 +1,5 @@
-import { type Command, decodeResponse, encodeCommand, encodeQuery, type Response } from '@lolraft/kvs-client';
+import type { Command } from '@lolraft/kvs-client';
+import { decodeResponse, encodeCommand, encodeQuery, type Response } from '@lolraft/kvs-client/internal';
 import {
   type AppliedCommand,
   CLUSTER_VERSION,

@@ -1,4 +1,5 @@
-import { encodeQuery, getKey, KvsClient, KvsError, putKey } from '@lolraft/kvs-client';
+import { getKey, KvsClient, KvsError, putKey } from '@lolraft/kvs-client';
+import { encodeQuery } from '@lolraft/kvs-client/internal';
 import { RaftHost } from '@lolraft/raft-core';
 import { MemoryNetwork } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';

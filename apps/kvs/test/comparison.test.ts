@@ -1,4 +1,4 @@
-import { encodeCommand } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import type { AppliedCommand, SnapshotSource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';

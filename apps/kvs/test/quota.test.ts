@@ -1,4 +1,5 @@
-import { type Command, encodeCommand, QUOTA_EXCEEDED } from '@lolraft/kvs-client';
+import { type Command, QUOTA_EXCEEDED } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { AppError, CLUSTER_VERSION, InvalidArgumentError, type StoredSnapshot } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';

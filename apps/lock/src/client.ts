@@ -1,4 +1,4 @@
-import { runIfCalled } from '@lolraft/cli';
+import { runIfCalled } from '@lolraft/cli/internal';
 import { clientCommands, newProgram } from './program.js';
 
 /**

@@ -1,5 +1,7 @@
-import { type Composition, leaderAccess, type Settings } from '@lolraft/cli/serve';
-import { InvalidArgumentError, invariant } from '@lolraft/raft-core';
+import type { Composition, Settings } from '@lolraft/cli/serve';
+import { leaderAccess } from '@lolraft/cli/serve/internal';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import type { HttpResponse, HttpRequest } from '@lolraft/node';
 import type { LockSettings } from './lock-settings.js';
 import { encodeQuery, LockApp } from './machine/index.js';

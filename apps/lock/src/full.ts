@@ -1,4 +1,5 @@
-import { addCommands, completionCommand, exitOnOutputError, print } from '@lolraft/cli';
+import { completionCommand } from '@lolraft/cli';
+import { addCommands, exitOnOutputError, print } from '@lolraft/cli/internal';
 import { serveCommand, snapshotCommand } from '@lolraft/cli/serve';
 import type { Command } from 'commander';
 import { LOCK, LOCK_BACKUP } from './node-app.js';

@@ -1,7 +1,7 @@
 // Entry point of `npm start -- --lock`: a local demo cluster of the lock service.
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { type LocalApp, localCommand, type LocalOptions, runInteractive, runLocal } from '@lolraft/cli/local';
+import { type LocalApp, localCommand, type LocalOptions, runInteractive, runLocal } from '@lolraft/cli/local/internal';
 
 /** On Windows, `sleep` and `echo` are no programs. */
 const SHELL = process.platform === 'win32' ? 'powershell ' : '';

@@ -1,4 +1,5 @@
-import { type AppBackup, HTTP_MEMBERS, httpMembersOf, type NodeApp } from '@lolraft/cli/serve';
+import type { AppBackup, NodeApp } from '@lolraft/cli/serve';
+import { HTTP_MEMBERS, httpMembersOf } from '@lolraft/cli/serve/internal';
 import type { LockSettings } from './lock-settings.js';
 
 export const LOCK_BACKUP: AppBackup = {

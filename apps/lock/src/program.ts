@@ -1,4 +1,4 @@
-import { appProgram } from '@lolraft/cli';
+import { appProgram } from '@lolraft/cli/internal';
 import { FULL_VERSION } from '@lolraft/raft-core/internal';
 import { healthCommand } from '@lolraft/cli/serve';
 import type { Command } from 'commander';

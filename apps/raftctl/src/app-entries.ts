@@ -1,6 +1,6 @@
 // How `app log`, `log dump` and `archive log` show the entries of a declared app.
 import { decode, type EntryOutcome, listedAs, type LogRecord, readEntry } from '@lolraft/app/internal';
-import { printableJson } from '@lolraft/cli';
+import { printableJson } from '@lolraft/cli/internal';
 import { printable } from '@lolraft/raft-core/internal';
 import { valueToJson } from './json-values.js';
 

@@ -1,5 +1,6 @@
 import process from 'node:process';
-import { connectionOf, exitOnOutputError, processTerminal } from '@lolraft/cli';
+import { connectionOf } from '@lolraft/cli';
+import { exitOnOutputError, processTerminal } from '@lolraft/cli/internal';
 import { onlineCommands } from './online/index.js';
 import { runProgram } from './program.js';
 

@@ -1,15 +1,9 @@
-import {
-  type Connection,
-  type ConnectionOptions,
-  printableJson,
-  runToExit,
-  withWaitReports,
-  type Terminal,
-} from '@lolraft/cli';
+import { type Connection, type ConnectionOptions, runToExit, type Terminal } from '@lolraft/cli';
+import { printableJson, withWaitReports } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { printable } from '@lolraft/raft-core/internal';
 import { RaftClient } from '@lolraft/raft-client';
-import { withRelay } from '@lolraft/sharding';
+import { withRelay } from '@lolraft/sharding/internal';
 import type { Command } from 'commander';
 import type { Context } from './context.js';
 import { atGroupHosts } from './online/shards/group-hosts.js';

@@ -1,4 +1,4 @@
-import { wholeNumber } from '@lolraft/cli';
+import { wholeNumber } from '@lolraft/cli/internal';
 import type { RestoreTarget } from '@lolraft/node/internal';
 import type { Command } from 'commander';
 

@@ -1,4 +1,5 @@
-import { addConnectionOptions, EXIT, isCalled, type Terminal } from '@lolraft/cli';
+import { addConnectionOptions, EXIT, type Terminal } from '@lolraft/cli';
+import { isCalled } from '@lolraft/cli/internal';
 import { FULL_VERSION } from '@lolraft/raft-core/internal';
 import { Command, CommanderError, Help } from 'commander';
 import { Calls } from './command.js';

@@ -1,5 +1,5 @@
 import { InvalidArgumentError, MethodNotFoundError } from '@lolraft/raft-core';
-import { EMPTY_MAP } from '@lolraft/sharding';
+import { EMPTY_MAP } from '@lolraft/sharding/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { boundaryKey } from '../src/online/shards/boundary-key.js';

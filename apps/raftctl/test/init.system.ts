@@ -5,7 +5,6 @@ import path from 'node:path';
 import { withAdvice } from '@lolraft/raft-client/internal';
 import {
   changeSnapshot,
-  CLUSTER_VERSION_MAX,
   type ClientTransport,
   type ProblemCheck,
   type RaftApp,
@@ -21,7 +20,7 @@ import {
   type VersionRange,
   waitForInit,
 } from '@lolraft/raft-core';
-import type { BackupSpool } from '@lolraft/raft-core/internal';
+import { type BackupSpool, CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';

@@ -1,4 +1,4 @@
-import { printableJson } from '@lolraft/cli';
+import { printableJson } from '@lolraft/cli/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { valueFromJson, valueToJson } from '../src/json-values.js';

@@ -1,5 +1,5 @@
 import { until } from '@lolraft/tool-process-kit';
-import { BUILD_VERSIONS } from '@lolraft/raft-core';
+import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { TestCluster } from './support/cluster.js';

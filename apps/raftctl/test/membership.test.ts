@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { decodeText } from '@lolraft/cli';
+import { decodeText } from '@lolraft/cli/internal';
 import {
   type Configuration,
-  goalOf,
   InvalidArgumentError,
   type Member,
   type MemberChange,
@@ -10,6 +9,7 @@ import {
   type NodeId,
   storeId,
 } from '@lolraft/raft-core';
+import { goalOf } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';

@@ -2,7 +2,8 @@ import fs, { cp, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:f
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { formatNamed, openStorage, STORAGE_NAMES } from '@lolraft/data-directory';
+import { openStorage, STORAGE_NAMES } from '@lolraft/data-directory';
+import { formatNamed } from '@lolraft/data-directory/internal';
 import { type Entry, EntryBatch, groupId, RaftError, StorageFailedError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

@@ -1,6 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { planGroupRecoveries } from '@lolraft/raft-client/internal';
-import { BUILD_VERSIONS } from '@lolraft/raft-core';
+import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { TestCluster, testTerminal } from './support/cluster.js';

@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { BUILD_VERSIONS, RaftHost } from '@lolraft/raft-core';
+import { RaftHost } from '@lolraft/raft-core';
+import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { keyedApp, ShardApp } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';

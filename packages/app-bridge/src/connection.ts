@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
-import { AwakeClock, OverloadedError, ProtocolError } from '@lolraft/raft-core';
+import { OverloadedError, ProtocolError } from '@lolraft/raft-core';
+import { AwakeClock } from '@lolraft/raft-core/internal';
 import { AppLostError, type LossReason } from './errors.js';
 import { frameHead, FrameType, type Frame } from './frame.js';
 import { FrameReader } from './frame-reader.js';

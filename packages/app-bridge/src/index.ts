@@ -10,7 +10,3 @@ export { keepNode, KeptNode, type KeepOptions, type KeepEvents, type Restartable
 
 // Errors.
 export { AppLostError, AppReportedError, type LossReason } from './errors.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { DEFAULT_BRIDGE_LIMITS, DEFAULT_BRIDGE_TIMINGS } from './options.js';

@@ -1,7 +1,8 @@
 import { open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type BackupContents, encodeBackup, errorMessage } from '@lolraft/app/internal';
-import { checkOptionNames, InvalidArgumentError, RaftError, REQUIRED } from '@lolraft/raft-core';
+import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { checkOptionNames, REQUIRED } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { Connection } from './sql/binding.js';
 import { loadBinding } from './sql/load-binding.js';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { openResource } from '@lolraft/raft-core';
+import { openResource } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { defineApp } from 'lolraft';

@@ -1,4 +1,4 @@
-import type { OptionNames } from '@lolraft/raft-core';
+import type { OptionNames } from '@lolraft/raft-core/internal';
 import { checkOptionNames, InvalidArgumentError, REQUIRED } from '@lolraft/raft-core/client/internal';
 import type {
   AppDefinition,

@@ -1,4 +1,5 @@
-import { AppError, encodeError } from '@lolraft/raft-core';
+import { AppError } from '@lolraft/raft-core';
+import { encodeError } from '@lolraft/raft-core/internal';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import { expect } from 'chai';
 import { z } from 'zod';

@@ -1,4 +1,4 @@
-import { unwrapResponse } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { sourceWarnings } from '../src/calls/source-warnings.js';
 import { Caller } from '../src/client/caller.js';

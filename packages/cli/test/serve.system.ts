@@ -10,7 +10,6 @@ import { readMetrics } from '@lolraft/raft-metrics/client';
 import { until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import {
-  clusterIdOf,
   InvalidArgumentError,
   type MemberChange,
   nodeId,
@@ -18,13 +17,16 @@ import {
   RaftHost,
   UnauthenticatedError,
 } from '@lolraft/raft-core';
+import { clusterIdOf } from '@lolraft/raft-core/internal';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { RocksStorage } from '@lolraft/storage-rocksdb';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { pino } from 'pino';
-import { environmentName, type NodeApp, settingsOf } from '../src/serve/index.js';
+import type { NodeApp } from '../src/serve/index.js';
+import { environmentName } from '../src/settings/settings.js';
+import { settingsOf } from '../src/settings/setting-list.js';
 import { findFreePorts } from '../src/local/ports.js';
 import { checkSettings, serve, type Server } from '../src/node.js';
 import { PotApp } from './support/pot-app.js';

@@ -1,13 +1,12 @@
 import {
-  BLANK_CONFIGURATION,
   CorruptionError,
-  encodeSnapshotRecord,
   type EntryBatch,
   type RaftStorage,
   type SnapshotRecord,
   type StoredGroup,
   type StoredState,
 } from '@lolraft/raft-core';
+import { BLANK_CONFIGURATION, encodeSnapshotRecord } from '@lolraft/raft-core/internal';
 
 const PAGE_BYTES = 1024 * 1024;
 

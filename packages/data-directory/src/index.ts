@@ -5,7 +5,3 @@ export { existingFormat } from './formats.js';
 
 // Converts a directory to another storage.
 export { convertDirectory, type ConvertedDirectory, type ConvertedGroup } from './convert.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { formatNamed } from './formats.js';

@@ -6,7 +6,8 @@ import { InvalidArgumentError, RaftError, StorageLockedError } from '@lolraft/ra
 import { quickProgram } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { convertDirectory, formatNamed, openStorage, type StorageName } from '../src/index.js';
+import { convertDirectory, openStorage, type StorageName } from '../src/index.js';
+import { formatNamed } from '../src/formats.js';
 import { dump, fill, removeFolder, temporaryFolder } from './support/sample.js';
 
 const OPTIONS = { reserveBytes: 0 };

@@ -26,6 +26,7 @@ export { compareKey, deleteKey, deleteKeys, getRange, getKey, putKey } from './c
 // Watches.
 export type { Watch } from './watch/watch.js';
 export type * from './watch/changes.js';
+export type { MovedKeys, WatchEnd } from './watch/response-codec.js';
 
 // Leases.
 export type { Lease } from './client/lease.js';
@@ -70,74 +71,3 @@ export type {
   LeasesResult,
 } from './model/responses.js';
 export * from './model/limits.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { findTxnExcess } from './model/txn-bounds.js';
-/** @internal */
-export { decodeCommand, encodeCommand, lendCommand } from './codec/command-codec.js';
-/** @internal */
-export {
-  decodeLeaseTimes,
-  decodeNamedLeases,
-  decodeTtls,
-  encodeLeaseTimes,
-  encodeNamedLeases,
-  encodeTtls,
-  type NamedLeases,
-} from './codec/lessor-codec.js';
-/** @internal */
-export { LESSOR_METHODS, LESSOR_SERVICE } from './model/lessor.js';
-/** @internal */
-export { SHARD_METHODS, SHARD_SERVICE } from './model/shard-service.js';
-/** @internal */
-export { decodeQuery, encodeQuery } from './codec/query-codec.js';
-/** @internal */
-export { encodeResponseInSteps } from './codec/long-response.js';
-/** @internal */
-export { decodeResponse, encodeResponse, lendResponse } from './codec/response-codec.js';
-/** @internal */
-export { asOfNow, countKeys, readPage, type ReadPage } from './client/range-pages.js';
-/** @internal */
-export { firstKeyFrom, firstLeaseFrom, keysOf } from './shards/shard-keys.js';
-/** @internal */
-export { resultInSteps, resultOf } from './client/result-of.js';
-/** @internal */
-export { asKvsError } from './client/kvs-error.js';
-/** @internal */
-export { rangeOf, singleKey } from './client/keys.js';
-/** @internal */
-export { eventCredit, WATCH_METHODS, WATCH_SERVICE } from './watch/protocol.js';
-/** @internal */
-export { WATCH_DESCRIPTORS } from './watch/descriptors.js';
-/** @internal */
-export {
-  encodeEvent,
-  encodeWatchResponse,
-  type EncodedUpdate,
-  type MovedKeys,
-  type WatchEnd,
-  type WatchEvent,
-} from './watch/response-codec.js';
-/** @internal */
-export { decodeWatchRequest, type WatchBegin, type WatchRequest } from './watch/request-codec.js';
-/** @internal */
-export type { Response, Failure } from './model/responses.js';
-
-// Former names.
-export type {
-  /** @deprecated Use `StoreResponse`. */
-  StoreResponse as StoreAnswer,
-} from './client/result-of.js';
-export type {
-  /** @deprecated Use `PartResponse`. */
-  PartResponse as PartAnswer,
-} from './client/types.js';
-export {
-  /** @deprecated Use `leaseRoutingKey`. */
-  leaseRoutingKey as placeOfLease,
-} from './shards/shard-keys.js';
-export {
-  /** @deprecated Use `encodeWatchResponse`. */
-  encodeWatchResponse as encodeWatchAnswer,
-} from './watch/response-codec.js';

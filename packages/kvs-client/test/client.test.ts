@@ -11,12 +11,8 @@ import { afterEach, beforeEach, describe, it } from 'mocha';
 import { rangeOf } from '../src/client/keys.js';
 import {
   compareKey,
-  decodeCommand,
-  decodeQuery,
   deleteKey,
   deleteKeys,
-  encodeCommand,
-  encodeQuery,
   getKey,
   getRange,
   type KeyValue,
@@ -30,6 +26,8 @@ import {
   StaleTokenError,
   type TxnRequest,
 } from '../src/index.js';
+import { decodeCommand, encodeCommand } from '../src/codec/command-codec.js';
+import { decodeQuery, encodeQuery } from '../src/codec/query-codec.js';
 import { plainCopy } from './support/arbitraries.js';
 import { ScriptedStore } from './support/scripted-store.js';
 

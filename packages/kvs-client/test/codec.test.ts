@@ -1,20 +1,15 @@
-import { encodeWith, WireReader } from '@lolraft/proto-kit';
+import { WireReader } from '@lolraft/proto-kit';
+import { encodeWith } from '@lolraft/proto-kit/internal';
 import { InvalidArgumentError, ProtocolError, UnknownEntryError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { decodePut, decodePutResponse, encodePutResponse } from '../src/codec/put-codec.js';
 import { proto } from '../src/codec/generated.js';
-import {
-  type Command,
-  decodeCommand,
-  decodeQuery,
-  decodeResponse,
-  encodeCommand,
-  encodeQuery,
-  encodeResponse,
-  type Query,
-} from '../src/index.js';
+import type { Command, Query } from '../src/index.js';
+import { decodeCommand, encodeCommand } from '../src/codec/command-codec.js';
+import { decodeQuery, encodeQuery } from '../src/codec/query-codec.js';
+import { decodeResponse, encodeResponse } from '../src/codec/response-codec.js';
 import * as arbitrary from './support/arbitraries.js';
 import { damaged } from './support/damaged.js';
 

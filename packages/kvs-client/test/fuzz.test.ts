@@ -2,14 +2,9 @@ import { InvalidArgumentError, ProtocolError, UnknownEntryError } from '@lolraft
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import * as lessor from '../src/codec/lessor-codec.js';
-import {
-  decodeCommand,
-  decodeQuery,
-  decodeResponse,
-  encodeCommand,
-  encodeQuery,
-  encodeResponse,
-} from '../src/index.js';
+import { decodeCommand, encodeCommand } from '../src/codec/command-codec.js';
+import { decodeQuery, encodeQuery } from '../src/codec/query-codec.js';
+import { decodeResponse, encodeResponse } from '../src/codec/response-codec.js';
 import { encodeEvent, encodeWatchResponse, WatchResponseDecoder } from '../src/watch/response-codec.js';
 import { decodeWatchRequest } from '../src/watch/request-codec.js';
 import * as arbitrary from './support/arbitraries.js';

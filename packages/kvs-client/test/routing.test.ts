@@ -1,8 +1,11 @@
 import { rejects } from 'node:assert/strict';
-import { AppError, encodeError } from '@lolraft/raft-core';
-import { NOT_HERE } from '@lolraft/sharding/client';
+import { AppError } from '@lolraft/raft-core';
+import { encodeError } from '@lolraft/raft-core/internal';
+import { NOT_HERE } from '@lolraft/sharding/client/internal';
 import { expect } from 'chai';
-import { encodeCommand, encodeResponse, KvsClient, NOT_ON_SHARDS, putKey } from '../src/index.js';
+import { KvsClient, NOT_ON_SHARDS, putKey } from '../src/index.js';
+import { encodeCommand } from '../src/codec/command-codec.js';
+import { encodeResponse } from '../src/codec/response-codec.js';
 import { ScriptedStore } from './support/scripted-store.js';
 
 const PUT = { type: 'put', prevKv: undefined } as const;

@@ -54,44 +54,8 @@ export {
   decodeMessage,
   encodeMessage,
   LOCK_ERROR_CODES,
+  LOCK_PROTO,
   type MessageType,
   type LockErrorCode,
   type KindName,
 } from './protocol/index.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export {
-  LOCK_DESCRIPTORS,
-  lockErrorCode,
-  lockErrorDetails,
-  KIND_NAMES,
-  kindName,
-  kindNumber,
-  LOCK_PROTO,
-  LOCK_METHODS,
-  LOCK_SERVICE,
-  SESSION_BYTES,
-  sessionBytes,
-  sessionHex,
-  requestTooLong,
-  MIN_TTL_MS,
-  MAX_TTL_MS,
-  MAX_KEPT_SESSIONS,
-  MAX_LIST,
-  DEFAULT_LIST,
-  DEFAULT_NAMESPACE,
-  MAX_REQUEST_BYTES,
-  MAX_UINT32,
-  MAX_PARTIES,
-  type RequestEnding,
-  type LockMethod,
-} from './protocol/index.js';
-/** @internal */
-export type { objectView, stakeView, sessionView, leaderOf, quotasView, namespaceView } from './model/views.js';
-
-// Former names.
-export type {
-  /** @deprecated Use `LockErrorOptions`. */
-  LockErrorOptions as LockErrorTerms,
-} from './client/lock-error.js';

@@ -36,9 +36,3 @@ export { FsSnapshots } from '@lolraft/snapshot-fs';
 export { openStorage, type StorageName, type StorageOptions } from '@lolraft/data-directory';
 export { RocksStorage } from '@lolraft/storage-rocksdb';
 export { WsClientTransport, WsTransport, type AccessPolicy, type TlsOptions } from '@lolraft/transport-ws';
-
-// Former names.
-export type {
-  /** @deprecated Use `ValidationInfo`. */
-  ValidationInfo as CommandTerms,
-} from '@lolraft/raft-core';

@@ -38,14 +38,4 @@ export { HOST_LINES, type HostLine } from './log/host-lines.js';
 export { logHost } from './log/log-host.js';
 export { drainHost } from './run/drain.js';
 export { supervise, type End, type Supervised, type SuperviseOptions } from './run/supervise.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { listenAddress, localUrl, type ListenAddress } from './http/address.js';
-/** @internal */
-export { refuseAppCall } from './http/app-call.js';
-/** @internal */
-export { probeHealth, type HealthProbeOptions, type HealthProbeTls } from './health/probe.js';
-/** @internal */
-export { checkReport, isPassed } from './health/check.js';
 export type { BackupOptions, RestoreOptions } from './archive/options.js';

@@ -5,10 +5,9 @@ import {
   DEFAULT_GROUP,
   RaftHost,
   type Timer,
-  waitFor,
   waitForInit,
 } from '@lolraft/raft-core';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { SURVEY_TIMEOUT_MS, waitFor } from '@lolraft/raft-core/client/internal';
 import type { WaitingControl } from '@lolraft/raft-core/internal';
 import { MemoryNetwork, VirtualClock } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';

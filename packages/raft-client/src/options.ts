@@ -1,4 +1,5 @@
-import type { Clock, ClientTransport, GroupId, OptionNames } from '@lolraft/raft-core';
+import type { Clock, ClientTransport, GroupId } from '@lolraft/raft-core';
+import type { OptionNames } from '@lolraft/raft-core/internal';
 import {
   checkOptionNames,
   DEFAULT_GROUP,

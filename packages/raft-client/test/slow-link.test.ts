@@ -1,4 +1,5 @@
-import { type ClientTransport, type ServiceRequest, waitFor } from '@lolraft/raft-core';
+import type { ClientTransport, ServiceRequest } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { Answer, RaftClientOptions } from '../src/index.js';

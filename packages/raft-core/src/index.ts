@@ -6,6 +6,7 @@ export type { GroupOptions, HostOptions, NewGroupOptions } from './node/host/hos
 export type { GroupCallOptions, HostedGroup } from './node/host/host-groups.js';
 export { Events, type HostEvents } from './node/events.js';
 export type { HostLimits } from './node/limits.js';
+export type { OptionsInput } from './input/options-input.js';
 
 // The replicated state machine.
 export {
@@ -17,7 +18,14 @@ export {
 } from './node/app/typed-app.js';
 export { jsonCodec, bytesCodec, type AppCodec, type Codec } from './node/app/codec.js';
 export type * from './ports/app.js';
-export type * from './ports/app-host.js';
+export type { AppHost } from './ports/app-host.js';
+export type {
+  AppliedPosition,
+  AppliedState,
+  Checkpoint,
+  CheckpointFiles,
+  DurableState,
+} from './ports/durable-state.js';
 
 // Options and results of reads, writes and administration.
 export type {
@@ -272,178 +280,3 @@ export {
   type StoredSession,
 } from './sessions/session-table.js';
 export type { FrozenSession, SessionEntry, SessionState, EntryDecision } from './sessions/session-registry.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { damageAdvice } from './model/damaged-directory.js';
-/** @internal */
-export { checkGroupSettings, DEFAULT_GROUP_SETTINGS, GROUP_SETTING_NAMES } from './model/group-settings.js';
-/** @internal */
-export type { SettingUnit } from './model/setting-definition.js';
-/** @internal */
-export { checkOptionNames, REQUIRED, type OptionNames } from './model/option-names.js';
-export type { OptionsInput } from './input/options-input.js';
-/** @internal */
-export { goalOf, leave, nextStep, type MembershipStep } from './model/membership.js';
-/** @internal */
-export { decodeNotes, MAX_NOTES_BYTES } from './model/notes.js';
-/** @internal */
-export { openedOf } from './model/incarnation.js';
-/** @internal */
-export { checkServices, findDuplex, findMethod, MAX_SERVICE_NAME } from './model/service-description.js';
-/** @internal */
-export { copyBytes } from './model/copy-bytes.js';
-/** @internal */
-export { combineCrc32c } from './model/crc32c.js';
-/** @internal */
-export { cutEntries, StoredEntries } from './ports/stored-entries.js';
-/** @internal */
-export { responderOf, callHandler, settleEnd, type CallResponder } from './ports/call-handler.js';
-/** @internal */
-export { sessionPayload, readSessionPayload } from './sessions/session-payload.js';
-/** @internal */
-export { decodeSessions, encodeSessions } from './sessions/table-codec.js';
-/** @internal */
-export { consensusOptions, DEFAULT_CONSENSUS_OPTIONS } from './consensus/options.js';
-/** @internal */
-export { holdsLease, leaseEnd } from './consensus/reads/lease.js';
-/** @internal */
-export { AwakeClock } from './node/awake-clock.js';
-/** @internal */
-export { waitFor } from './node/wait-for.js';
-/** @internal */
-export { DEFAULT_HOST_LIMITS, hostLimits, MAX_ENTRY_BYTES } from './node/limits.js';
-/** @internal */
-export { clusterIdOf } from './node/bootstrap/bootstrap.js';
-/** @internal */
-export { compactionOptions, DEFAULT_COMPACTION } from './node/snapshots/compaction-options.js';
-/** @internal */
-export { RESTORE_TERM_GAP } from './consensus/election/first-entries.js';
-/** @internal */
-export { importSnapshot } from './node/bootstrap/restore.js';
-/** @internal */
-export {
-  encodeResource,
-  openResource,
-  type ResourceOptions,
-  type OpenResource,
-  type ResourceHeader,
-} from './node/snapshots/format/resource.js';
-/** @internal */
-export { encodeError, unwrapResponse } from './node/app/app-responses.js';
-/** @internal */
-export { checkAppMethods } from './node/app/typed-app.js';
-/** @internal */
-export { drawHex128, drawStoreId } from './model/ids.js';
-/** @internal */
-export { grants, roleOf, isForwardable, ACCESS_ROLES } from './model/access.js';
-/** @internal */
-export { invariant, MAX_APP_DETAILS } from './model/errors.js';
-/** @internal */
-export { isEntryKind, ENTRY_VERSION, ENTRY_HEADER_BYTES, MAX_WINDOW } from './model/entry.js';
-/** @internal */
-export {
-  settingsOf,
-  membersOf,
-  findMember,
-  memberIn,
-  isBlank,
-  isJoint,
-  bindStore,
-  validateConfiguration,
-  checkPriority,
-  plainConfiguration,
-  parseConfiguration,
-  encodeConfiguration,
-  decodeConfiguration,
-  MAX_MEMBERS,
-  MAX_ADDRESS,
-  MAX_REMOVED,
-  MAX_PRIORITY,
-  BLANK_CONFIGURATION,
-} from './model/configuration.js';
-/** @internal */
-export {
-  rangeText,
-  checkVersion,
-  CLUSTER_VERSION_MIN,
-  CLUSTER_VERSION_MAX,
-  BUILD_VERSIONS,
-  BUILD,
-} from './model/versions.js';
-/** @internal */
-export {
-  MAX_TAG_BYTES,
-  MAX_REALM,
-  SNAPSHOT_VERSION,
-  CHECKPOINT_VERSION,
-  MANIFEST_VERSION,
-  tagged,
-  isCheckpoint,
-  sameTag,
-  sameResource,
-  encodeSnapshotRecord,
-  decodeSnapshotRecord,
-} from './model/snapshot-record.js';
-/** @internal */
-export {
-  isTransfer,
-  MAX_NAMED_GROUPS,
-  PeerTopic,
-  MAX_PEER_PAYLOAD_BYTES,
-  NO_GROUP,
-  MAX_CHUNK_BYTES,
-} from './model/messages.js';
-/** @internal */
-export { isStreamRequest, mayHaveEffect, copyRequest } from './model/service.js';
-
-// Former names.
-export {
-  /** @deprecated Use `isForwardable`. */
-  isForwardable as isPassedOn,
-} from './model/access.js';
-export type {
-  /** @deprecated Use `BootstrapSettings`. */
-  BootstrapSettings as FoundingSettings,
-} from './model/group-settings.js';
-export type {
-  /** @deprecated Use `SeatInfo`. */
-  SeatInfo as Acquaintance,
-} from './model/messages.js';
-export type {
-  /** @deprecated Use `ValidationInfo`. */
-  ValidationInfo as CommandTerms,
-  /** @deprecated Use `WrittenBytes`. */
-  WrittenBytes as GivenBytes,
-} from './ports/app.js';
-export {
-  /** @deprecated Use `CallResponder`. */
-  type CallResponder as CallAnswerer,
-  /** @deprecated Use `responderOf`. */
-  responderOf as answererOf,
-  /** @deprecated Use `settleEnd`. */
-  settleEnd as tellEnd,
-} from './ports/call-handler.js';
-export type {
-  /** @deprecated Use `EntryDecision`. */
-  EntryDecision as Verdict,
-} from './sessions/session-registry.js';
-export type {
-  /** @deprecated Use `CachedResponse`. */
-  CachedResponse as FormerAnswer,
-} from './sessions/session-table.js';
-export {
-  /** @deprecated Use `unwrapResponse`. */
-  unwrapResponse as readAnswer,
-} from './node/app/app-responses.js';
-export type {
-  /** @deprecated Use `ClientSessionInfo`. */
-  ClientSessionInfo as SessionTerms,
-} from './node/calls/call-options.js';
-export type {
-  AppliedPosition,
-  AppliedState,
-  Checkpoint,
-  CheckpointFiles,
-  DurableState,
-} from './ports/durable-state.js';

@@ -5,7 +5,7 @@ export { ResultDigest } from './node/comparison/result-digest.js';
 export { digestState } from './node/comparison/state-scanner.js';
 export { readSessionTable } from './node/snapshots/format/read-session-table.js';
 export { classifyBatch } from './node/group/classify-batch.js';
-export { bootstrapConfiguration, isBootstrapRecord } from './node/bootstrap/bootstrap.js';
+export { bootstrapConfiguration, isBootstrapRecord, clusterIdOf } from './node/bootstrap/bootstrap.js';
 export { decodeStoreNotes } from './model/store-notes.js';
 export { trustStore } from './node/host/start-history.js';
 export {
@@ -33,13 +33,21 @@ export {
 export { classifyStore, type StoreClass } from './node/bootstrap/store-class.js';
 export { restoreConflict } from './node/bootstrap/restore-conflict.js';
 export * from './internal/compare-clocks.js';
-export type { BackupStatus, FailedCheck, HostCondition, LastMigration } from './model/service.js';
+export {
+  type BackupStatus,
+  type FailedCheck,
+  type HostCondition,
+  type LastMigration,
+  isStreamRequest,
+  mayHaveEffect,
+  copyRequest,
+} from './model/service.js';
 export { Forwarder } from './node/calls/forwarder.js';
 export { failedChecks } from './node/calls/host-problems.js';
 export { eraOf, ERAS_SINCE, positionAt } from './model/era.js';
 export { MAX_CLOCK_SKEW } from './model/removals.js';
 export type { FencedSurvivor, Inspected } from './consensus/recovery/forced-recovery.js';
-export { wasRestored } from './node/bootstrap/restore.js';
+export { wasRestored, importSnapshot } from './node/bootstrap/restore.js';
 export {
   hostOfReplica,
   memberId,
@@ -61,7 +69,7 @@ export { isDuplicate, isOnlyKnown, isRunningCopy } from './ports/duplicate-peers
 export { Semaphore } from './node/snapshots/transfer/semaphore.js';
 export { varintLength, writeVarint } from './internal/varint.js';
 export { codecOf } from './node/app/codec.js';
-export { TYPED_APP_RULES } from './node/app/typed-app.js';
+export { TYPED_APP_RULES, checkAppMethods } from './node/app/typed-app.js';
 export { wrapApp } from './node/app/wrap-app.js';
 export { ChunkReader } from './internal/chunk-reader.js';
 export {
@@ -76,20 +84,26 @@ export { interopDefault } from './internal/interop-default.js';
 export { moduleUrl } from './internal/module-url.js';
 export { errorMessage } from './internal/error-message.js';
 export { printable, printableLog } from './internal/printable.js';
-export { encodeErrorWithData } from './node/app/app-responses.js';
+export { encodeErrorWithData, encodeError, unwrapResponse } from './node/app/app-responses.js';
 export { durationText } from './internal/duration-text.js';
 export { sizeText } from './internal/size-text.js';
-export { waitAtMost } from './node/wait-for.js';
+export { waitAtMost, waitFor } from './node/wait-for.js';
 export { captureRootContext, detached, detachedClock } from './internal/detached.js';
 export { backoff } from './internal/backoff.js';
 export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';
 export { DeadlineHeap, type DeadlineItem } from './internal/deadline-heap.js';
 export { TimeSlicer } from './internal/time-slicer.js';
-export { isCheckpoint } from './model/snapshot-record.js';
+export { isCheckpoint, tagged, encodeSnapshotRecord, decodeSnapshotRecord } from './model/snapshot-record.js';
 export { openSnapshotBytes } from './node/snapshots/parts/open-snapshot.js';
 export { kindOfTag } from './ports/snapshot-names.js';
-export { readResourceHeader, scanResource } from './node/snapshots/format/resource.js';
+export {
+  readResourceHeader,
+  scanResource,
+  encodeResource,
+  openResource,
+  type ResourceHeader,
+} from './node/snapshots/format/resource.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
 export { hasReason, readFailure } from './model/failure.js';
 export { type AnyReason, because, type Failure, type Grounds, groundsOf, type Reason } from './model/reason.js';
@@ -97,7 +111,7 @@ export { isReleasedDial, readReleasedCheck, type ReleasedCheck } from './model/r
 export type { RefusalDetails } from './ports/transport.js';
 export { RESTORE_LABEL } from './node/bootstrap/restore.js';
 export { COMMIT } from './model/commit.js';
-export { FULL_VERSION } from './model/versions.js';
+export { FULL_VERSION, checkVersion, CLUSTER_VERSION_MAX, BUILD_VERSIONS, BUILD } from './model/versions.js';
 export { isRevocation } from './node/host/revocations.js';
 export * from './input/index.js';
 export { checkHostSettings, SETTINGS_RULES, servicesRule } from './node/host/host-rules.js';
@@ -116,3 +130,40 @@ export {
   versionedGroup,
   type VersionWish,
 } from './node/group/version-raise.js';
+export { damageAdvice } from './model/damaged-directory.js';
+export { DEFAULT_GROUP_SETTINGS } from './model/group-settings.js';
+export { checkOptionNames, REQUIRED, type OptionNames } from './model/option-names.js';
+export { goalOf, leave, nextStep } from './model/membership.js';
+export { decodeNotes, MAX_NOTES_BYTES } from './model/notes.js';
+export { openedOf } from './model/incarnation.js';
+export { copyBytes } from './model/copy-bytes.js';
+export { combineCrc32c } from './model/crc32c.js';
+export { cutEntries, StoredEntries } from './ports/stored-entries.js';
+export { responderOf, callHandler, type CallResponder } from './ports/call-handler.js';
+export { sessionPayload } from './sessions/session-payload.js';
+export { decodeSessions, encodeSessions } from './sessions/table-codec.js';
+export { consensusOptions, DEFAULT_CONSENSUS_OPTIONS } from './consensus/options.js';
+export { holdsLease } from './consensus/reads/lease.js';
+export { AwakeClock } from './node/awake-clock.js';
+export { DEFAULT_HOST_LIMITS, hostLimits, MAX_ENTRY_BYTES } from './node/limits.js';
+export { DEFAULT_COMPACTION } from './node/snapshots/compaction-options.js';
+export { RESTORE_TERM_GAP } from './consensus/election/first-entries.js';
+export { drawHex128, drawStoreId } from './model/ids.js';
+export { grants, roleOf, isForwardable, ACCESS_ROLES } from './model/access.js';
+export { invariant } from './model/errors.js';
+export { isEntryKind, ENTRY_HEADER_BYTES, MAX_WINDOW } from './model/entry.js';
+export {
+  settingsOf,
+  membersOf,
+  findMember,
+  isBlank,
+  isJoint,
+  validateConfiguration,
+  encodeConfiguration,
+  decodeConfiguration,
+  MAX_ADDRESS,
+  MAX_REMOVED,
+  MAX_PRIORITY,
+  BLANK_CONFIGURATION,
+} from './model/configuration.js';
+export { isTransfer, NO_GROUP, MAX_CHUNK_BYTES } from './model/messages.js';

@@ -1,5 +1,5 @@
-import { BUILD, type NodeStatus, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
-import { COMMIT, hostOfReplica } from '@lolraft/raft-core/internal';
+import type { NodeStatus, RaftGroup, RaftHost } from '@lolraft/raft-core';
+import { COMMIT, hostOfReplica, BUILD } from '@lolraft/raft-core/internal';
 import { MEMBER_ROLES, REPLICATION_STATES, ROLES, SNAPSHOT_ACTIVITIES } from './definition/label-values.js';
 import { METRICS } from './definition/metrics.js';
 import type { GaugeDefinition } from './definition/metric.js';

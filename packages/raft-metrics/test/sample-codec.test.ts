@@ -3,7 +3,7 @@ import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { SampleDecoder } from '../src/client/index.js';
+import { SampleDecoder } from '../src/protocol/sample-decoder.js';
 import type { MetricDescription, MetricFamily } from '../src/index.js';
 import { encodeSample } from '../src/protocol/encode-sample.js';
 import { proto } from '../src/protocol/generated.js';

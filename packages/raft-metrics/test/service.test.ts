@@ -14,11 +14,13 @@ import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { Registry } from 'prom-client';
-import { type MetricsSample, SampleDecoder } from '../src/client/index.js';
+import type { MetricsSample } from '../src/client/index.js';
+import { SampleDecoder } from '../src/protocol/sample-decoder.js';
 import { ALL_METRICS, CountedMetrics, type MetricSource } from '../src/index.js';
 import { PrometheusMetrics } from '../src/prometheus/index.js';
 import { proto } from '../src/protocol/generated.js';
-import { MAX_SERIES, MetricsService, type MetricsServiceOptions } from '../src/service/index.js';
+import { MetricsService, type MetricsServiceOptions } from '../src/service/index.js';
+import { MAX_SERIES } from '../src/protocol/limits.js';
 import { Cluster, CountingApp, payload } from './support/cluster.js';
 import { type Family, parseExposition } from './support/exposition.js';
 

@@ -12,7 +12,8 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { type MetricsSample, readMetrics, watchMetrics } from '../src/client/index.js';
-import { METRICS_PROTO, METRICS_SERVICE, MetricsService } from '../src/service/index.js';
+import { METRICS_PROTO, MetricsService } from '../src/service/index.js';
+import { METRICS_SERVICE } from '../src/protocol/service.js';
 import { CountingApp, payload } from './support/cluster.js';
 import { freePorts, until } from '@lolraft/tool-process-kit';
 

@@ -15,21 +15,3 @@ export * from './history/index.js';
 
 // The deterministic simulator.
 export * from './sim/index.js';
-
-// Former names.
-export {
-  /** @deprecated Use `MemorySnapshotBucket`. */
-  MemorySnapshotBucket as MemorySnapshotPlace,
-} from '@lolraft/memory-kit';
-export type {
-  /** @deprecated Use `SnapshotFixture`. */
-  SnapshotFixture as SnapshotPlace,
-} from './conformance/snapshots/suite.js';
-export type {
-  /** @deprecated Use `StorageFixture`. */
-  StorageFixture as StoragePlace,
-} from './conformance/storage/suite.js';
-export type {
-  /** @deprecated Use `LinearizabilityResult`. */
-  LinearizabilityResult as Verdict,
-} from './history/linearizability.js';

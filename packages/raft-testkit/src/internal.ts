@@ -6,3 +6,5 @@ export { ServingTransport } from './sim/network/serving-transport.js';
 export { SimClientConnection } from './sim/network/sim-client-connection.js';
 export { SimSnapshotStorage } from './sim/storage/sim-snapshots.js';
 export { SimStorage } from './sim/storage/sim-storage.js';
+export { decodeCommand, decodeValue, describeCommand, encodeCommand } from './sim/workload/command.js';
+export { MAX_REPLAY_BYTES, packReplay, unpackReplay } from './sim/scenarios/packed-replay.js';

@@ -32,43 +32,5 @@ export { FrameReader, type ReceivedMessage } from './framing/frame-reader.js';
 export { frameLimits, type FrameLimits } from './framing/frame-limits.js';
 export type { FrameClass, FrameType } from './framing/frame-header.js';
 
-// For lol's own packages, tools and tests.
-/** @internal */
-export { writePeerBatch } from './peer/encode-peer-batch.js';
-/** @internal */
-export { MAX_BATCH_MESSAGES } from './peer/batch-fields.js';
-/** @internal */
-export { creditFor, MAX_SERVICE_MESSAGES, STREAM_WINDOW } from './service/limits.js';
-/** @internal */
-export { writeClientFrame } from './service/client-frame.js';
-/** @internal */
-export { writeServerFrame } from './service/server-frame.js';
-/** @internal */
-export { decodeError, encodeError } from './error/error-codec.js';
-/** @internal */
-export {
-  FRAME_CLASSES,
-  FRAME_HEADER_BYTES,
-  FRAME_VERSION,
-  readFrameHeader,
-  writeFrameHeader,
-  type FrameHeader,
-} from './framing/frame-header.js';
-/** @internal */
-export { DEFAULT_FRAME_LIMITS, MAX_HELLO_BYTES, MIN_FRAME_BYTES } from './framing/frame-limits.js';
-/** @internal */
-export { decodeLinkMessage, encodeLinkMessage, LINK_MESSAGE_BYTES } from './grpc/link-message.js';
-/** @internal */
-export {
-  decodeMethodItem,
-  decodeMethodRequest,
-  decodeMethodResponse,
-  encodeMethodItem,
-  encodeMethodRequest,
-  encodeMethodResponse,
-  SERVICE_METHODS,
-} from './grpc/method-codec.js';
-/** @internal */
+// The folder of the `.proto` files.
 export { PROTO_FOLDER } from './grpc/proto-folder.js';
-/** @internal */
-export { chooseProtocol, PROTOCOL_MIN, PROTOCOL_MAX } from './handshake/hello.js';

@@ -1,4 +1,5 @@
-import { type AccessRole, type AnyRequest, type GroupId, roleOf } from '@lolraft/raft-core';
+import type { AccessRole, AnyRequest, GroupId } from '@lolraft/raft-core';
+import { roleOf } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';

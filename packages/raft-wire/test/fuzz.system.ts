@@ -4,18 +4,17 @@ import fc from 'fast-check';
 import { describe, it } from 'mocha';
 import {
   decodeClientFrame,
-  decodeError,
   decodeHello,
   decodeHelloReply,
   decodePeerBatch,
   decodeServerFrame,
   encodeClientFrame,
-  encodeError,
   encodeHello,
   encodeHelloReply,
   encodePeerBatch,
   encodeServerFrame,
 } from '../src/index.js';
+import { decodeError, encodeError } from '../src/error/error-codec.js';
 import { clientMessages, envelopes, hello, helloReply, serverMessages, wireError } from './support/arbitraries.js';
 import { varint } from './support/hand-made.js';
 import { byteArrays } from './support/plain.js';

@@ -5,25 +5,25 @@ import { fileURLToPath } from 'node:url';
 import protobuf from 'protobufjs';
 import {
   decodeClientFrame,
-  decodeError,
   decodeHello,
   decodeHelloReply,
-  decodeLinkMessage,
-  decodeMethodRequest,
-  decodeMethodResponse,
   decodePeerBatch,
   decodeServerFrame,
   encodeClientFrame,
-  encodeError,
   encodeHello,
   encodeHelloReply,
-  encodeLinkMessage,
-  encodeMethodRequest,
-  encodeMethodResponse,
   encodePeerBatch,
   encodeServerFrame,
-  SERVICE_METHODS,
 } from '../src/index.js';
+import { decodeError, encodeError } from '../src/error/error-codec.js';
+import { decodeLinkMessage, encodeLinkMessage } from '../src/grpc/link-message.js';
+import {
+  decodeMethodRequest,
+  decodeMethodResponse,
+  encodeMethodRequest,
+  encodeMethodResponse,
+  SERVICE_METHODS,
+} from '../src/grpc/method-codec.js';
 import {
   clientMessages,
   envelopes,

@@ -5,7 +5,9 @@ import { freePorts } from '@lolraft/tool-process-kit';
 import { createToken, WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { directoryCodec, encodeOrder, ShardAdmin, ShardClient, ShardHost } from '../src/index.js';
+import { ShardAdmin, ShardClient, ShardHost } from '../src/index.js';
+import { directoryCodec } from '../src/directory/directory-app.js';
+import { encodeOrder } from '../src/group/orders.js';
 import { mapApp, mapCodec } from './support/map-app.js';
 
 describe('a client with write access to a sharded service', function () {

@@ -1,7 +1,6 @@
 import path from 'node:path';
 import {
   AbortedError,
-  checkOptionNames,
   ClosedError,
   InvalidArgumentError,
   parseSnapshotTag,
@@ -18,7 +17,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
-import { kindOfTag } from '@lolraft/raft-core/internal';
+import { kindOfTag, checkOptionNames } from '@lolraft/raft-core/internal';
 import { errorCode } from '@lolraft/storage-kit';
 import { lacksHardLinks } from '@lolraft/storage-kit/internal';
 import { failure } from './failures.js';

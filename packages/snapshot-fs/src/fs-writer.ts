@@ -1,6 +1,4 @@
 import {
-  combineCrc32c,
-  copyBytes,
   crc32c,
   InvalidArgumentError,
   RaftError,
@@ -9,6 +7,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
+import { combineCrc32c, copyBytes } from '@lolraft/raft-core/internal';
 import { errorCode } from '@lolraft/storage-kit';
 import { failure } from './failures.js';
 import { BLOCK_BYTES, checksumOf, readFully, writeFully } from './file-bytes.js';

@@ -1,6 +1,6 @@
 import type { S3Client, S3ClientConfig, ServerSideEncryption, StorageClass } from '@aws-sdk/client-s3';
-import { checkOptionNames, InvalidArgumentError, REQUIRED, type OptionNames } from '@lolraft/raft-core';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { warnOfUnknownOptions, checkOptionNames, REQUIRED, type OptionNames } from '@lolraft/raft-core/internal';
 
 const MIB = 1024 * 1024;
 const GIB = 1024 * MIB;

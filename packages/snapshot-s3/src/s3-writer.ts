@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import type { CompletedPart } from '@aws-sdk/client-s3';
 import {
-  copyBytes,
   InvalidArgumentError,
   RaftError,
   SnapshotExistsError,
@@ -11,6 +10,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import type { S3Bucket, Upload } from './bucket.js';
 import { failure, isNoSuchUpload, statusOf } from './failures.js';
 import { PartBuffer } from './part-buffer.js';

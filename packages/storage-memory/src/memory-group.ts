@@ -1,5 +1,4 @@
 import {
-  copyBytes,
   checkTermOrder,
   CorruptionError,
   type EntryBatch,
@@ -9,6 +8,7 @@ import {
   type SnapshotRecord,
   type StoredGroup,
 } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 
 /** One group of a store. A write has two steps: `plan` may throw and changes nothing, and `apply` cannot fail. */
 export class MemoryGroup {

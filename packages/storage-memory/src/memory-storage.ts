@@ -1,8 +1,6 @@
 import {
   ClosedError,
-  copyBytes,
   CorruptionError,
-  drawStoreId,
   EntryBatch,
   type GroupId,
   type GroupWrite,
@@ -15,7 +13,7 @@ import {
   type StoreId,
   type StoreIdentity,
 } from '@lolraft/raft-core';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { warnOfUnknownOptions, copyBytes, drawStoreId } from '@lolraft/raft-core/internal';
 import { MemoryGroup } from './memory-group.js';
 
 export interface MemoryStorageOptions {

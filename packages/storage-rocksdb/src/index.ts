@@ -11,7 +11,3 @@ export { rocksdbFormat } from './offline/directory-format.js';
 export { StoreInspector } from './offline/store-inspector.js';
 export { replaceEntry } from './offline/replace-entry.js';
 export type { InspectedEntry, InspectedGroup } from '@lolraft/raft-core';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { damageAdvice } from '@lolraft/raft-core';

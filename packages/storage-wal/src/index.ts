@@ -9,7 +9,3 @@ export { NoSocketsError } from './files/directory-lock.js';
 
 // Offline access to the directory of a stopped node.
 export { walFormat } from './offline/directory-format.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { damageAdvice } from '@lolraft/raft-core';

@@ -1,4 +1,4 @@
-import { checkOptionNames } from '@lolraft/raft-core';
+import { checkOptionNames } from '@lolraft/raft-core/internal';
 import { integerInRange } from '@lolraft/storage-kit/internal';
 
 const MIB = 1024 * 1024;

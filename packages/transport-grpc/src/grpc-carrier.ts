@@ -1,15 +1,15 @@
-import {
-  dialTls,
-  type Carrier,
-  type CarrierListener,
-  type ClientTlsOptions,
-  type DialTls,
-  type ListenerContext,
-  type Opening,
-  type OpeningEvents,
-  type TransportLimits,
-  type TransportTimings,
+import type {
+  Carrier,
+  CarrierListener,
+  ClientTlsOptions,
+  DialTls,
+  ListenerContext,
+  Opening,
+  OpeningEvents,
+  TransportLimits,
+  TransportTimings,
 } from '@lolraft/transport-kit';
+import { dialTls } from '@lolraft/transport-kit/internal';
 import { parseAddress } from './address.js';
 import { StreamOpening } from './dial/stream-opening.js';
 import { prepareCall } from './dial/thread-call.js';

@@ -1,13 +1,23 @@
 import {
   AbortedError,
-  checkOptionNames,
   ProtocolError,
   UnavailableError,
   type ClientConnection,
   type ClientTransport,
 } from '@lolraft/raft-core';
-import { type ClientDialOptions, onAbort } from '@lolraft/raft-core/client/internal';
+import { type ClientDialOptions, onAbort, checkOptionNames } from '@lolraft/raft-core/client/internal';
+import type {
+  ClientTlsOptions,
+  DialTls,
+  TimingOptions,
+  TransportLimits,
+  TransportTimings,
+} from '@lolraft/transport-kit';
 import {
+  connectRenewing,
+  encodeEarlyCalls,
+  Renewals,
+  socketReason,
   Connection,
   dialTls,
   NO_OWNER,
@@ -16,13 +26,7 @@ import {
   resolveTimings,
   FlushScheduler,
   unfragmentedFraming,
-  type ClientTlsOptions,
-  type DialTls,
-  type TimingOptions,
-  type TransportLimits,
-  type TransportTimings,
-} from '@lolraft/transport-kit';
-import { connectRenewing, encodeEarlyCalls, Renewals, socketReason } from '@lolraft/transport-kit/internal';
+} from '@lolraft/transport-kit/internal';
 import { parseAddress } from './address.js';
 import { StreamOpening, StreamRefused } from './dial/stream-opening.js';
 import { CLIENT_CODEC } from './stream-codec.js';

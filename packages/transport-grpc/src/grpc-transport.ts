@@ -1,6 +1,6 @@
-import { checkOptionNames, type OptionNames } from '@lolraft/raft-core';
-import { FRAME_OPTIONS, FrameTransport, type FrameTransportOptions } from '@lolraft/transport-kit';
-import { forwarded } from '@lolraft/raft-core/internal';
+import { FrameTransport, type FrameTransportOptions } from '@lolraft/transport-kit';
+import { FRAME_OPTIONS } from '@lolraft/transport-kit/internal';
+import { forwarded, checkOptionNames, type OptionNames } from '@lolraft/raft-core/internal';
 import { GrpcCarrier } from './grpc-carrier.js';
 import { resolveSettings, type GrpcOptions } from './settings.js';
 

@@ -6,7 +6,12 @@ import {
   type ServiceResponse,
   type StreamItem,
 } from '@lolraft/raft-core';
-import { decodeMethodRequest, encodeMethodItem, encodeMethodResponse, SERVICE_METHODS } from '@lolraft/raft-wire';
+import {
+  decodeMethodRequest,
+  encodeMethodItem,
+  encodeMethodResponse,
+  SERVICE_METHODS,
+} from '@lolraft/raft-wire/internal';
 
 export type MethodType = keyof typeof SERVICE_METHODS;
 /** A method with raw bytes as messages. lol's codec decodes them, so that malformed ones produce lol's errors. */

@@ -1,6 +1,7 @@
 import { Metadata, status } from '@grpc/grpc-js';
 import { NotLeaderError, type ErrorCode, type RaftError } from '@lolraft/raft-core';
-import { encodeError, toWireError } from '@lolraft/raft-wire';
+import { toWireError } from '@lolraft/raft-wire';
+import { encodeError } from '@lolraft/raft-wire/internal';
 import { asBuffer } from './methods.js';
 
 /** The trailers of an error. The first has the complete encoded error; the others are plain text. */

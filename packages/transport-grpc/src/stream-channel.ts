@@ -1,5 +1,6 @@
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { securityOf, type Channel, type ChannelEvents, type ChannelSecurity } from '@lolraft/transport-kit';
+import type { Channel, ChannelEvents, ChannelSecurity } from '@lolraft/transport-kit';
+import { securityOf } from '@lolraft/transport-kit/internal';
 import type { Socket } from 'node:net';
 import type { StreamCodec } from './stream-codec.js';
 

@@ -1,4 +1,5 @@
-import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from '@lolraft/raft-wire';
+import type { LinkMessage } from '@lolraft/raft-wire';
+import { decodeLinkMessage, encodeLinkMessage } from '@lolraft/raft-wire/internal';
 
 /** Encodes and decodes the messages of a stream. */
 export interface StreamCodec {

@@ -17,7 +17,7 @@ import {
   type InvokeRequest,
   type ServiceDescription,
 } from '@lolraft/raft-core';
-import { decodeError } from '@lolraft/raft-wire';
+import { decodeError } from '@lolraft/raft-wire/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, afterEach, before, describe, it } from 'mocha';

@@ -12,7 +12,7 @@ import {
   type ServiceResponse,
   type StreamItem,
 } from '@lolraft/raft-core';
-import { decodeError } from '@lolraft/raft-wire';
+import { decodeError } from '@lolraft/raft-wire/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';

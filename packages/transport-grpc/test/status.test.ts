@@ -1,5 +1,5 @@
 import { AppError, InvalidArgumentError, type RaftError } from '@lolraft/raft-core';
-import { decodeError } from '@lolraft/raft-wire';
+import { decodeError } from '@lolraft/raft-wire/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ERROR_TRAILER, failureOf } from '../src/status.js';

@@ -1,17 +1,12 @@
 import {
-  responderOf,
   AbortedError,
-  AwakeClock,
-  callHandler,
   ClosedError,
   InvalidArgumentError,
-  roleOf,
   UnavailableError,
   type ClientConnection,
   type ClusterId,
   type LocalIdentity,
   type NodeId,
-  type OptionNames,
   type PeerEnvelope,
   type PeerIdentity,
   type PeerTraffic,
@@ -19,9 +14,18 @@ import {
   type TransportCapabilities,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import { PROTOCOL_MAX, PROTOCOL_MIN, type Hello } from '@lolraft/raft-wire';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
-import { because, type Failure, type ThreadCaller } from '@lolraft/raft-core/internal';
+import type { Hello } from '@lolraft/raft-wire';
+import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire/internal';
+import { warnOfUnknownOptions, AwakeClock } from '@lolraft/raft-core/client/internal';
+import {
+  because,
+  type Failure,
+  type ThreadCaller,
+  responderOf,
+  callHandler,
+  roleOf,
+  type OptionNames,
+} from '@lolraft/raft-core/internal';
 import {
   checkMemberAddress,
   formatAddress,

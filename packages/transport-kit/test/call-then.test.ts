@@ -1,4 +1,5 @@
-import { callHandler, DEFAULT_GROUP, OverloadedError } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, OverloadedError } from '@lolraft/raft-core';
+import { callHandler } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { linked } from './support/linked.js';

@@ -1,5 +1,5 @@
 import { nodeId, storeId, type LocalIdentity } from '@lolraft/raft-core';
-import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire';
+import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { agreeOnProtocol, checkHello, checkHelloReply } from '../src/connection/handshake.js';

@@ -6,7 +6,7 @@ import {
   type PeerIdentity,
   type StoreId,
 } from '@lolraft/raft-core';
-import { PROTOCOL_MAX } from '@lolraft/raft-wire';
+import { PROTOCOL_MAX } from '@lolraft/raft-wire/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { CloseCode } from '../src/connection/close-codes.js';

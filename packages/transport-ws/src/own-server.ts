@@ -1,6 +1,6 @@
 import { UnavailableError } from '@lolraft/raft-core';
-import { reloadServer, remoteOf, serverTls, type ListenerContext, type TlsOptions } from '@lolraft/transport-kit';
-import { listenFailure } from '@lolraft/transport-kit/internal';
+import { remoteOf, type ListenerContext, type TlsOptions } from '@lolraft/transport-kit';
+import { listenFailure, reloadServer, serverTls } from '@lolraft/transport-kit/internal';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';

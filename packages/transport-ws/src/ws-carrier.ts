@@ -1,13 +1,13 @@
-import {
-  dialTls,
-  type Carrier,
-  type CarrierListener,
-  type ClientTlsOptions,
-  type DialTls,
-  type ListenerContext,
-  type Opening,
-  type OpeningEvents,
+import type {
+  Carrier,
+  CarrierListener,
+  ClientTlsOptions,
+  DialTls,
+  ListenerContext,
+  Opening,
+  OpeningEvents,
 } from '@lolraft/transport-kit';
+import { dialTls } from '@lolraft/transport-kit/internal';
 import { parseAddress } from './address.js';
 import { Listener } from './listener.js';
 import { prepareCall } from './thread-call.js';

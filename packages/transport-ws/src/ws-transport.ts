@@ -1,6 +1,7 @@
-import { checkOptionNames, type OptionNames } from '@lolraft/raft-core';
-import { FRAME_OPTIONS, FrameTransport, type FrameTransportOptions } from '@lolraft/transport-kit';
-import { forwarded } from '@lolraft/raft-core/client/internal';
+import type { OptionNames } from '@lolraft/raft-core/internal';
+import { FrameTransport, type FrameTransportOptions } from '@lolraft/transport-kit';
+import { FRAME_OPTIONS } from '@lolraft/transport-kit/internal';
+import { forwarded, checkOptionNames } from '@lolraft/raft-core/client/internal';
 import type { Server } from 'node:http';
 import type { Server as TlsServer } from 'node:https';
 import { checkServer } from './mount/server-options.js';

@@ -6,15 +6,14 @@ import {
   RaftError,
 } from '@lolraft/raft-core';
 import {
-  creditFor,
   decodeServerFrame,
   encodeHelloReply,
   encodeServerFrame,
   FrameReader,
   FrameWriter,
-  STREAM_WINDOW,
   type ClientMessage,
 } from '@lolraft/raft-wire';
+import { creditFor, STREAM_WINDOW } from '@lolraft/raft-wire/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';

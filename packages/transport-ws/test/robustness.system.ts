@@ -6,7 +6,8 @@ import {
   type StreamItem,
   type WriteRequest,
 } from '@lolraft/raft-core';
-import { decodeServerFrame, encodeHello, encodePeerBatch, PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire';
+import { decodeServerFrame, encodeHello, encodePeerBatch } from '@lolraft/raft-wire';
+import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';

@@ -51,7 +51,7 @@ describe('the docs', () => {
   });
 
   it('have a short README for each package, which links to the book', () => {
-    for (const { folder } of readPackages(repository.root).filter((each) => !each.folder.includes('/retired/'))) {
+    for (const { folder } of readPackages(repository.root)) {
       const text = read(`${folder}/README.md`);
       expect(countWords(text), folder).to.be.at.most(300);
       expect(text, folder).to.include('](../../docs/').and.include('```');

@@ -47,10 +47,7 @@ describe('the test runner', () => {
 
   it('has tests of every published package in npm test', () => {
     const isTested = (folder) => testSources(folder).some((file) => tierOf(file) === 'test');
-    // Retired packages have only re-exports, which tools/compatibility checks.
-    const others = publishedFolders().filter(
-      (folder) => !isTested(folder) && !path.dirname(folder).endsWith('retired'),
-    );
+    const others = publishedFolders().filter((folder) => !isTested(folder));
     // raft-testkit builds on memory-kit, and runs its conformance suites on it.
     expect(others).to.deep.equal([path.join(root, 'packages/memory-kit')]);
   });

@@ -6,7 +6,7 @@ import {
   nodeTable,
   seconds,
   statusPageList,
-} from '@lolraft/cli/local';
+} from '@lolraft/cli/local/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { type DemoOptions, LOCAL_KVS } from './local-kvs.js';
 import { NumberedWrites } from './numbered-writes.js';

@@ -1,7 +1,7 @@
 // npm run failover -w tools/demo -- --times 20
 // Repeatedly kills the leader, and measures the time until the next acknowledged write.
 import { LOCAL_KVS } from './local-kvs.js';
-import { LocalCluster, LocalFailure, seconds } from '@lolraft/cli/local';
+import { LocalCluster, LocalFailure, seconds } from '@lolraft/cli/local/internal';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

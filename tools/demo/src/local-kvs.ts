@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { type LocalApp, localCommand, type LocalOptions, integerParser } from '@lolraft/cli/local';
+import { type LocalApp, localCommand, type LocalOptions, integerParser } from '@lolraft/cli/local/internal';
 
 /** Describes the key-value server for a local trial cluster. */
 export const LOCAL_KVS: LocalApp = {

@@ -1,5 +1,5 @@
 // The entry point of `npm start`: runs an interactive local cluster, or a demo.
-import { runInteractive, runLocal } from '@lolraft/cli/local';
+import { runInteractive, runLocal } from '@lolraft/cli/local/internal';
 import { runDemo } from './demo.js';
 import { LOCAL_KVS, parseOptions } from './local-kvs.js';
 import { runShardsDemo } from './shards-demo.js';

@@ -1,4 +1,4 @@
-import { LocalCluster, LocalFailure, onEndingSignal, type LocalApp } from '@lolraft/cli/local';
+import { LocalCluster, LocalFailure, onEndingSignal, type LocalApp } from '@lolraft/cli/local/internal';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

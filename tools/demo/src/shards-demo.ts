@@ -6,7 +6,7 @@ import {
   LOOPBACK,
   NodeProcess,
   statusPageList,
-} from '@lolraft/cli/local';
+} from '@lolraft/cli/local/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { ShardAdmin, type ShardMap } from '@lolraft/sharding';
 import path from 'node:path';

@@ -1,4 +1,4 @@
-import { LocalFailure, seconds } from '@lolraft/cli/local';
+import { LocalFailure, seconds } from '@lolraft/cli/local/internal';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
 

@@ -1,6 +1,7 @@
-import { LocalFailure } from '@lolraft/cli/local';
+import { LocalFailure } from '@lolraft/cli/local/internal';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { decodeResponse, encodeCommand, encodeQuery, type KeyValue, type Result } from '@lolraft/kvs-client';
+import type { KeyValue, Result } from '@lolraft/kvs-client';
+import { decodeResponse, encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
 import type { RaftClient, WriteOptions } from '@lolraft/raft-client';
 import { DEFAULT_GROUP, type NodeStatus, type ReadLevel, RaftError } from '@lolraft/raft-core';
 import type { WsClientTransport } from '@lolraft/transport-ws';

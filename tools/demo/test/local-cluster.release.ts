@@ -1,4 +1,4 @@
-import { findFreePorts } from '@lolraft/cli/local';
+import { findFreePorts } from '@lolraft/cli/local/internal';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';

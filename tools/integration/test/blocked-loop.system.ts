@@ -1,5 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import { DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core';
+import { DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core/internal';
 import { freePort, quickProgram, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';

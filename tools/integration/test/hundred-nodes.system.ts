@@ -1,4 +1,5 @@
-import { type MemberChange, nodeId, RaftError, type RaftGroup, RaftHost, waitFor } from '@lolraft/raft-core';
+import { type MemberChange, nodeId, RaftError, type RaftGroup, RaftHost } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { MemoryCluster, type NodeDefaults, type SkippingClock } from '@lolraft/tool-cluster-kit';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

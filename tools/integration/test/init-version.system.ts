@@ -1,4 +1,4 @@
-import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core';
+import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import { shardApp } from '@lolraft/sharding/declared';
 import { expect } from 'chai';
 import { defineApp, start, Table } from 'lolraft';

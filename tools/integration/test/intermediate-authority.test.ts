@@ -1,4 +1,5 @@
-import { HttpServer, probeHealth } from '@lolraft/node';
+import { HttpServer } from '@lolraft/node';
+import { probeHealth } from '@lolraft/node/internal';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { until } from '@lolraft/tool-process-kit';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';

@@ -1,7 +1,8 @@
 import { type DeclaredApp, DeclaredClient, defineApp, hostApp, Table } from '@lolraft/app';
 import { encodeMessage } from '@lolraft/app/internal';
 import { RaftClient } from '@lolraft/raft-client';
-import { DEFAULT_GROUP, RaftHost, waitFor } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, RaftHost } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';

@@ -7,11 +7,11 @@ import { fileURLToPath } from 'node:url';
 import {
   DEFAULT_GROUP,
   type NodeStatus,
-  openResource,
   RaftError,
   type ServiceRequest,
   type ServiceResponse,
 } from '@lolraft/raft-core';
+import { openResource } from '@lolraft/raft-core/internal';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';

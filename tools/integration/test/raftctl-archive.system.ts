@@ -1,7 +1,8 @@
 import { execFile } from 'node:child_process';
 import { cpSync, readdirSync, renameSync, rmSync, truncateSync } from 'node:fs';
 import path from 'node:path';
-import { connectionOf, processTerminal } from '@lolraft/cli';
+import { connectionOf } from '@lolraft/cli';
+import { processTerminal } from '@lolraft/cli/internal';
 import { KvsClient } from '@lolraft/kvs-client';
 import { LockClient } from '@lolraft/lock-client';
 import { run } from '@lolraft/raftctl';

@@ -1,5 +1,6 @@
-import { roleOf, type ServiceRequest } from '@lolraft/raft-core';
-import { SERVICE_METHODS } from '@lolraft/raft-wire';
+import type { ServiceRequest } from '@lolraft/raft-core';
+import { roleOf } from '@lolraft/raft-core/internal';
+import { SERVICE_METHODS } from '@lolraft/raft-wire/internal';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { openingOf } from './support/pages/opening.js';

@@ -27,7 +27,7 @@ interface Manifest {
 
 /** Everything in the workspace that is published. */
 export function publishedPackages(): Package[] {
-  return ['packages', 'packages/retired', 'apps'].flatMap((group) =>
+  return ['packages', 'apps'].flatMap((group) =>
     readdirSync(path.join(root, group)).flatMap((name): Package[] => {
       const folder = path.join(root, group, name);
       const file = path.join(folder, 'package.json');

@@ -18,7 +18,7 @@ function linkAll(from: string, to: string, except: readonly string[]): void {
 
 async function create(): Promise<string> {
   const entries: Record<string, string> = {};
-  const names = readdirSync(path.join(ROOT, 'packages')).filter((name) => name !== 'retired');
+  const names = readdirSync(path.join(ROOT, 'packages'));
   const packages = names.map((name) => {
     const folder = path.join(ROOT, 'packages', name);
     const manifest = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8')) as Manifest;

@@ -1,7 +1,9 @@
-import { bytesToJson, commandProcess, EXIT, print, processTerminal } from '@lolraft/cli';
+import { bytesToJson, EXIT } from '@lolraft/cli';
+import { commandProcess, print, processTerminal } from '@lolraft/cli/internal';
 import { CrossShardError, type KvsClient, MAX_TXN_OPERATIONS, putKey } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
-import { holdsKey, keyOfBytes } from '@lolraft/sharding/client';
+import { keyOfBytes } from '@lolraft/sharding/client';
+import { holdsKey } from '@lolraft/sharding/client/internal';
 import { Command } from 'commander';
 import { lineOf, type NumberedPair, pairsOf } from './bulk-lines.js';
 import { printBytes } from './io.js';

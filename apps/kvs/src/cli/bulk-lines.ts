@@ -1,4 +1,5 @@
-import { bytesFromJson, bytesToJson } from '@lolraft/cli';
+import { bytesToJson } from '@lolraft/cli';
+import { bytesFromJson } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { KeyValue } from '@lolraft/kvs-client';
 import { errorMessage, printable } from '@lolraft/raft-core/internal';

@@ -1,4 +1,5 @@
-import { commandProcess, EXIT, print, processTerminal, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { commandProcess, print, processTerminal, wholeNumber } from '@lolraft/cli/internal';
 import {
   type ChangeOptions,
   type KvsClient,

@@ -1,4 +1,5 @@
-import { addConnectionOptions, connectionOf, EXIT, print, processTerminal } from '@lolraft/cli';
+import { addConnectionOptions, connectionOf, EXIT } from '@lolraft/cli';
+import { print, processTerminal } from '@lolraft/cli/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
 import { Command } from 'commander';

@@ -5,8 +5,8 @@ import {
   KvsError,
   nextKey,
   type Range,
-  rangeOf,
 } from '@lolraft/kvs-client';
+import { rangeOf } from '@lolraft/kvs-client/internal';
 
 const PART_KEYS = 8192;
 

@@ -1,4 +1,5 @@
-import { EXIT, print, table, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { print, table, wholeNumber } from '@lolraft/cli/internal';
 import type { KvsClient, ShardStats } from '@lolraft/kvs-client';
 import { Command } from 'commander';
 import { type Encoding, inlineText, jsonBytes } from './io.js';

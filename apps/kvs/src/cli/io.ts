@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { open } from 'node:fs/promises';
-import { bytesToJson, commandProcess, type JsonBytes, LocalFileError } from '@lolraft/cli';
+import { bytesToJson, type JsonBytes, LocalFileError } from '@lolraft/cli';
+import { commandProcess } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { argumentBytes } from './argument-bytes.js';
 

@@ -1,7 +1,9 @@
 import process from 'node:process';
-import { EXIT, milliseconds, missingUnitNote, print, processTerminal, table, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { milliseconds, missingUnitNote, print, processTerminal, table, wholeNumber } from '@lolraft/cli/internal';
 import type { KvsClient } from '@lolraft/kvs-client';
-import { InvalidArgumentError, systemClock, waitFor } from '@lolraft/raft-core';
+import { InvalidArgumentError, systemClock } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import { hasShards } from '../shards/backup/backup-source.js';
 import { countOnShards } from '../shards/leases/revoked-keys.js';

@@ -1,11 +1,5 @@
-import {
-  addConnectionOptions,
-  connectionOf,
-  type ConnectionOptions,
-  processTerminal,
-  runCommand,
-  withWaitReports,
-} from '@lolraft/cli';
+import { addConnectionOptions, connectionOf, type ConnectionOptions } from '@lolraft/cli';
+import { processTerminal, runCommand, withWaitReports } from '@lolraft/cli/internal';
 import { KvsClient } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type Command, Option } from 'commander';

@@ -1,8 +1,7 @@
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { connectionOf, EXIT } from '@lolraft/cli';
 import {
-  connectionOf,
-  EXIT,
   groupStatus,
   healthReport,
   STATUS_HELP,
@@ -12,14 +11,12 @@ import {
   serviceStatus,
   statusTable,
   statusWarnings,
-  type Survey,
-  survey,
   table,
-} from '@lolraft/cli';
+} from '@lolraft/cli/internal';
 import { KvsClient } from '@lolraft/kvs-client';
-import { shardsStatus, withRelay } from '@lolraft/sharding';
+import { shardsStatus, withRelay } from '@lolraft/sharding/internal';
 import { Command } from 'commander';
-import { problemToJson } from '@lolraft/raft-client/internal';
+import { problemToJson, type Survey, survey } from '@lolraft/raft-client/internal';
 import { addClientOptions, type ClientOptions, reportFailure } from './session.js';
 
 /** Programs read one node from each line of JSON, so each line has the fields of the `cluster` too. */

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
-import { commandProcess, EXIT, Fields, parseJson, print, processTerminal } from '@lolraft/cli';
+import { EXIT, Fields, parseJson } from '@lolraft/cli';
+import { commandProcess, print, processTerminal } from '@lolraft/cli/internal';
 import { MAX_RESPONSE_BYTES, type OperationResult } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';

@@ -1,4 +1,5 @@
-import { EXIT, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { wholeNumber } from '@lolraft/cli/internal';
 import type { Change, WatchedKeys } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';

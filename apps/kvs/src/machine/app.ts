@@ -14,7 +14,6 @@ import {
   type AppHost,
   type AppliedCommand,
   ClosedError,
-  encodeError,
   type EntryBatch,
   type ValidationInfo,
   InvalidArgumentError,
@@ -26,7 +25,7 @@ import {
   type StoredSnapshot,
   UnknownEntryError,
 } from '@lolraft/raft-core';
-import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { errorMessage, warnOfUnknownOptions, encodeError } from '@lolraft/raft-core/internal';
 import { defaultQuotaBytes, heapWarning, Quota } from './quota.js';
 import { QuotaWarnings } from './quota-use.js';
 import { decodeState } from './snapshot/decode-state.js';

@@ -1,4 +1,10 @@
-import { decodeNamedLeases, encodeLeaseTimes, encodeTtls, LESSOR_METHODS, LESSOR_SERVICE } from '@lolraft/kvs-client';
+import {
+  decodeNamedLeases,
+  encodeLeaseTimes,
+  encodeTtls,
+  LESSOR_METHODS,
+  LESSOR_SERVICE,
+} from '@lolraft/kvs-client/internal';
 import { DEFAULT_GROUP, type GroupId, InvalidArgumentError, type MountedService } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { StoreLeases } from './store-leases.js';

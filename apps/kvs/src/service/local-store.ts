@@ -1,20 +1,14 @@
+import type { Command, Guard, GuardedRequest, LeaseTime, Query, Result, ResultOf } from '@lolraft/kvs-client';
 import {
-  type Command,
   decodeLeaseTimes,
   decodeTtls,
   lendCommand,
   encodeNamedLeases,
   encodeQuery,
-  type Guard,
-  type GuardedRequest,
-  type LeaseTime,
   type LESSOR_METHODS,
-  type Query,
-  type Result,
   resultInSteps,
   resultOf,
-  type ResultOf,
-} from '@lolraft/kvs-client';
+} from '@lolraft/kvs-client/internal';
 import { randomInt } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -24,10 +18,10 @@ import {
   InvalidArgumentError,
   type RaftGroup,
   type ReadLevel,
-  unwrapResponse,
   type WriteOptions,
   type WriteResult,
 } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { Turns } from './turns.js';
 
 /** The part of a group that the store uses. */

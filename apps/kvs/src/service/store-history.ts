@@ -1,4 +1,4 @@
-import { NO_FORWARDING } from '@lolraft/app/parts';
+import { NO_FORWARDING } from '@lolraft/app/parts/internal';
 import { type Command, MAX_RETENTION_REVISIONS, type Retention } from '@lolraft/kvs-client';
 import { EntryKind, type Timer } from '@lolraft/raft-core';
 import { CHANGE_BYTES } from '../machine/history/history.js';

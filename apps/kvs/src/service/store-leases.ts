@@ -1,13 +1,15 @@
-import { type KeeperOptions, LeaseKeeper, NO_FORWARDING } from '@lolraft/app/parts';
+import { type KeeperOptions, LeaseKeeper } from '@lolraft/app/parts';
+import { NO_FORWARDING } from '@lolraft/app/parts/internal';
 import {
-  decodeResponse,
   type LeaseCheckpointRequest,
   type LeaseExpireRequest,
   type LeaseTime,
   MAX_KEPT_LEASES,
 } from '@lolraft/kvs-client';
-import { AppError, InvalidArgumentError, unwrapResponse, UnavailableError } from '@lolraft/raft-core';
-import { NOT_HERE } from '@lolraft/sharding/client';
+import { decodeResponse } from '@lolraft/kvs-client/internal';
+import { AppError, InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
+import { NOT_HERE } from '@lolraft/sharding/client/internal';
 import type { LeaseListener } from '../machine/app.js';
 import { CHECKPOINTS_SINCE } from '../machine/state/commands-since.js';
 import { decodeUserResponse } from '../machine/users/envelope.js';

@@ -1,12 +1,5 @@
-import {
-  ChangeInProgressError,
-  ClusterVersionError,
-  EntryKind,
-  type RaftError,
-  supports,
-  waitFor,
-} from '@lolraft/raft-core';
-import { raiseWhenPossible, tryRaise, versionedGroup, type VersionWish } from '@lolraft/raft-core/internal';
+import { ChangeInProgressError, ClusterVersionError, EntryKind, type RaftError, supports } from '@lolraft/raft-core';
+import { raiseWhenPossible, tryRaise, versionedGroup, type VersionWish, waitFor } from '@lolraft/raft-core/internal';
 import { CHECKPOINTS_SINCE, STATE_FILES_SINCE, USERS_SINCE } from '../machine/state/commands-since.js';
 import { readNewRevisions } from '../machine/state/new-revisions.js';
 import type { StoreDeps } from './store-deps.js';

@@ -1,4 +1,5 @@
-import { ByteReader, LENGTH_BYTES } from '@lolraft/app/parts';
+import { ByteReader } from '@lolraft/app/parts';
+import { LENGTH_BYTES } from '@lolraft/app/parts/internal';
 import { leaseRoutingKey } from '@lolraft/kvs-client';
 import { CorruptionError } from '@lolraft/raft-core';
 import { varintLength, writeVarint } from '../machine/tree/bytes.js';

@@ -1,4 +1,4 @@
-import { firstKeyFrom } from '@lolraft/kvs-client';
+import { firstKeyFrom } from '@lolraft/kvs-client/internal';
 import type { KeyRange } from '@lolraft/sharding';
 import { type Bounds, toKey } from '../machine/tree/keys.js';
 

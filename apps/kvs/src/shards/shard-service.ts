@@ -1,5 +1,6 @@
 import { Leadership } from '@lolraft/app/parts';
-import { type KvsClient, SHARD_METHODS, SHARD_SERVICE } from '@lolraft/kvs-client';
+import type { KvsClient } from '@lolraft/kvs-client';
+import { SHARD_METHODS, SHARD_SERVICE } from '@lolraft/kvs-client/internal';
 import {
   AppError,
   type Clock,
@@ -10,7 +11,7 @@ import {
   type MountedService,
   systemClock,
 } from '@lolraft/raft-core';
-import { NOT_HERE } from '@lolraft/sharding';
+import { NOT_HERE } from '@lolraft/sharding/internal';
 import type { QuotaUse } from '../machine/quota-use.js';
 import { lessorService } from '../service/lessor.js';
 import { compactForQuota, stepBytes } from '../service/quota-compaction.js';

@@ -1,11 +1,10 @@
 import { complete, WorkBudget } from '@lolraft/app/parts';
-import { type Command, keysOf, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
-import { invariant, type ValidationInfo } from '@lolraft/raft-core';
+import { type Command, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
+import { keysOf } from '@lolraft/kvs-client/internal';
+import type { ValidationInfo } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import {
-  ALL_KEYS,
-  endsAfter,
   type ExportedKeys,
-  holdsKey,
   type ImportContext,
   type KeyRange,
   type Keys,
@@ -15,6 +14,7 @@ import {
   type Serving,
   watchCoverageOf,
 } from '@lolraft/sharding';
+import { ALL_KEYS, endsAfter, holdsKey } from '@lolraft/sharding/internal';
 import { KvsApp, type KvsAppOptions } from '../machine/app.js';
 import { type Bounds, keyBytes } from '../machine/tree/keys.js';
 import { firstNewRevision, readNewRevisions } from '../machine/state/new-revisions.js';

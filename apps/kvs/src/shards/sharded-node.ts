@@ -1,5 +1,6 @@
 import { tmpdir } from 'node:os';
-import { AnyClientTransport, readTokenFile } from '@lolraft/cli';
+import { readTokenFile } from '@lolraft/cli';
+import { AnyClientTransport } from '@lolraft/cli/internal';
 import { KvsClient, leaseRoutingKey, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import type { Composition, Settings } from '@lolraft/cli/serve';
 import {

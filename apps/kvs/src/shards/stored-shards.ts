@@ -1,6 +1,7 @@
 import { InvalidArgumentError, type StoredState } from '@lolraft/raft-core';
 import { decodeStoreNotes, parseStoredGroupName } from '@lolraft/raft-core/internal';
-import { DIRECTORY, isLaterGroup } from '@lolraft/sharding';
+import { DIRECTORY } from '@lolraft/sharding';
+import { isLaterGroup } from '@lolraft/sharding/internal';
 
 /**
  * Refuses to run the data directory of a store with shards as one without.

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:http2';
-import { type Command, encodeCommand, encodeQuery, getKey, putKey, type Query, resultOf } from '@lolraft/kvs-client';
+import { type Command, getKey, putKey, type Query } from '@lolraft/kvs-client';
+import { encodeCommand, encodeQuery, resultOf } from '@lolraft/kvs-client/internal';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';

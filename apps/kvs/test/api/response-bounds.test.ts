@@ -1,4 +1,5 @@
-import { deleteKeys, encodeCommand, getKey, MAX_RESPONSE_BYTES, putKey } from '@lolraft/kvs-client';
+import { deleteKeys, getKey, MAX_RESPONSE_BYTES, putKey } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { NodeMemory } from '../../src/api/node-memory.js';

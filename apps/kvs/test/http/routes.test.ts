@@ -1,4 +1,4 @@
-import { decodeNamedLeases, encodeTtls } from '@lolraft/kvs-client';
+import { decodeNamedLeases, encodeTtls } from '@lolraft/kvs-client/internal';
 import { DEFAULT_GROUP, type GroupId, PermissionDeniedError, type ClientSessionInfo } from '@lolraft/raft-core';
 import { type HttpRequest, HttpServer } from '@lolraft/node';
 import { expect } from 'chai';

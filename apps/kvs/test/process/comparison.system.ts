@@ -1,5 +1,5 @@
 import { existingFormat } from '@lolraft/data-directory';
-import { encodeCommand } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { DEFAULT_GROUP, EntryKind, nodeId } from '@lolraft/raft-core';
 import { freePorts, isListening, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

@@ -1,7 +1,7 @@
 import { execFile, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { encodeCommand } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { output } from '../support/call.js';

@@ -1,4 +1,5 @@
-import { encodeQuery, getKey, KvsClient, putKey, QuotaExceededError } from '@lolraft/kvs-client';
+import { getKey, KvsClient, putKey, QuotaExceededError } from '@lolraft/kvs-client';
+import { encodeQuery } from '@lolraft/kvs-client/internal';
 import { groupId } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';

@@ -1,4 +1,4 @@
-import { LocalCluster } from '@lolraft/cli/local';
+import { LocalCluster } from '@lolraft/cli/local/internal';
 import { LOCAL_KVS } from '@lolraft/tool-demo';
 import { freePort, makeDataFolder } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

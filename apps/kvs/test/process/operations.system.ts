@@ -4,7 +4,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Authority } from '@lolraft/raft-testkit/certificates';
-import { probeHealth } from '@lolraft/node';
+import { probeHealth } from '@lolraft/node/internal';
 import { freePort, ProcessCluster, type ServerProcess, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';

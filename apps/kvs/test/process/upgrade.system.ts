@@ -1,4 +1,4 @@
-import { encodeCommand } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { type NodeStatus, nodeId, RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

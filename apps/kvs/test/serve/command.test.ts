@@ -4,7 +4,7 @@ import path from 'node:path';
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { isFree } from '@lolraft/cli/local';
+import { isFree } from '@lolraft/cli/local/internal';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { PROGRAM } from '../support/program.js';

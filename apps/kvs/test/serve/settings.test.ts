@@ -3,7 +3,8 @@ import path from 'node:path';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { environmentName as nameOf, type Setting, settingsOf } from '@lolraft/cli/serve';
+import type { Setting } from '@lolraft/cli/serve';
+import { environmentName as nameOf, settingsOf } from '@lolraft/cli/serve/internal';
 import { checkSettings as check } from '@lolraft/cli/node';
 import { KVS } from '../../src/node-app.js';
 

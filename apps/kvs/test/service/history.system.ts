@@ -1,4 +1,5 @@
-import { decodeCommand, MAX_RETENTION_REVISIONS } from '@lolraft/kvs-client';
+import { MAX_RETENTION_REVISIONS } from '@lolraft/kvs-client';
+import { decodeCommand } from '@lolraft/kvs-client/internal';
 import { EntryKind } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

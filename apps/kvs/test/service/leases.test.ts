@@ -81,7 +81,7 @@ describe('leases', function () {
     const own = cluster.client(follower!.id);
     await cluster.clock.advance(2_000);
     const level = { node: `mem:${follower!.id}` };
-    const { encodeNamedLeases, decodeTtls, LESSOR_SERVICE } = await import('@lolraft/kvs-client');
+    const { encodeNamedLeases, decodeTtls, LESSOR_SERVICE } = await import('@lolraft/kvs-client/internal');
     const request = encodeNamedLeases({ group: '', leases: [id, 7] });
     const response = await cluster.done(own.raft.call(LESSOR_SERVICE, 'KeepAlive', request, level));
     expect(decodeTtls(response)).to.deep.equal([3_000, 0]);

@@ -1,7 +1,9 @@
 import { Leadership } from '@lolraft/app/parts';
-import { type Command, decodeCommand, encodeCommand, leaseRoutingKey } from '@lolraft/kvs-client';
+import { type Command, leaseRoutingKey } from '@lolraft/kvs-client';
+import { decodeCommand, encodeCommand } from '@lolraft/kvs-client/internal';
 import { VirtualClock } from '@lolraft/raft-testkit';
-import { encodeOrder, type Order, ShardApp } from '@lolraft/sharding';
+import { type Order, ShardApp } from '@lolraft/sharding';
+import { encodeOrder } from '@lolraft/sharding/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { ServedGroup } from '../../src/service/store-deps.js';

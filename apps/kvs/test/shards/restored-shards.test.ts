@@ -1,7 +1,6 @@
 import { leaseRoutingKey } from '@lolraft/kvs-client';
-import { holdsKey } from '@lolraft/sharding';
 import { keyOfBytes } from '@lolraft/sharding/client';
-import { BACKUP_HEAD } from '@lolraft/sharding/internal';
+import { BACKUP_HEAD, holdsKey } from '@lolraft/sharding/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';

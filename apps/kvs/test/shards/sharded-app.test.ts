@@ -1,4 +1,4 @@
-import { encodeCommand, encodeQuery } from '@lolraft/kvs-client';
+import { encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
 import { ShardApp } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

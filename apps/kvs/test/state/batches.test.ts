@@ -1,4 +1,5 @@
-import { type Command, encodeCommand } from '@lolraft/kvs-client';
+import type { Command } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';

@@ -1,4 +1,5 @@
-import { type Command, encodeCommand, MAX_RETENTION_REVISIONS } from '@lolraft/kvs-client';
+import { type Command, MAX_RETENTION_REVISIONS } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { ClusterVersionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

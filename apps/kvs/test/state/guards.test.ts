@@ -1,4 +1,5 @@
-import { type Command, decodeCommand, encodeCommand, type GuardedRequest, MAX_GUARDS } from '@lolraft/kvs-client';
+import { type Command, type GuardedRequest, MAX_GUARDS } from '@lolraft/kvs-client';
+import { decodeCommand, encodeCommand } from '@lolraft/kvs-client/internal';
 import { CLUSTER_VERSION } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

@@ -1,4 +1,5 @@
-import { encodeCommand, type LeaseCheckpointRequest } from '@lolraft/kvs-client';
+import type { LeaseCheckpointRequest } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { ChangeInProgressError, ClusterVersionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

@@ -1,5 +1,6 @@
 import { complete, WorkBudget, type Stepwise } from '@lolraft/app/parts';
-import { decodeResponse, encodeCommand, encodeQuery, MAX_TXN_KEYS } from '@lolraft/kvs-client';
+import { MAX_TXN_KEYS } from '@lolraft/kvs-client';
+import { decodeResponse, encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/machine/app.js';

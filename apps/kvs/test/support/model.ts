@@ -8,9 +8,9 @@ import type {
   OperationResult,
   Query,
   RangeRequest,
-  Response,
   TxnRequest,
 } from '@lolraft/kvs-client';
+import type { Response } from '@lolraft/kvs-client/internal';
 
 import type { EntryPosition } from '../../src/machine/state/machine.js';
 

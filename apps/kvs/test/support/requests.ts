@@ -8,9 +8,9 @@ import type {
   PutRequest,
   RangeRequest,
   Relation,
-  Response,
   TxnRequest,
 } from '@lolraft/kvs-client';
+import type { Response } from '@lolraft/kvs-client/internal';
 
 export const bytes = (text: string): Uint8Array => new Uint8Array(Buffer.from(text, 'latin1'));
 export const text = (value: Uint8Array): string => Buffer.from(value).toString('latin1');

@@ -1,11 +1,5 @@
-import {
-  type Command,
-  decodeResponse,
-  encodeCommand,
-  encodeQuery,
-  type Query,
-  type Response,
-} from '@lolraft/kvs-client';
+import type { Command, Query } from '@lolraft/kvs-client';
+import { decodeResponse, encodeCommand, encodeQuery, type Response } from '@lolraft/kvs-client/internal';
 import type { KvsApp } from '../../src/machine/app.js';
 import { proofOf } from '../../src/machine/users/requests.js';
 import { decodeUserResponse, encodeEnvelope } from '../../src/machine/users/envelope.js';

@@ -1,4 +1,4 @@
-import { encodeCommand, encodeQuery } from '@lolraft/kvs-client';
+import { encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
 import { CLUSTER_VERSION } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import * as fc from 'fast-check';

@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { encodeCommand } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { durableStateConformance } from '@lolraft/raft-testkit';
 import { describe, it } from 'mocha';
 import { compact, put } from '../support/requests.js';

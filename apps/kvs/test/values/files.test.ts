@@ -3,7 +3,8 @@ import { appendFileSync, cpSync, readFileSync, rmSync, truncateSync, writeFileSy
 import { setImmediate } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { complete } from '@lolraft/app/parts';
-import { type Command, encodeCommand, encodeQuery } from '@lolraft/kvs-client';
+import type { Command } from '@lolraft/kvs-client';
+import { encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
-import { type Command, encodeQuery } from '@lolraft/kvs-client';
+import type { Command } from '@lolraft/kvs-client';
+import { encodeQuery } from '@lolraft/kvs-client/internal';
 import type { Checkpoint, SnapshotSource } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';

@@ -1,7 +1,8 @@
 import { rejects } from 'node:assert/strict';
 import { rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { type Command, encodeCommand, encodeQuery, type Relation } from '@lolraft/kvs-client';
+import type { Command, Relation } from '@lolraft/kvs-client';
+import { encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
 import { AppFailedError, CorruptionError, crc32c } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

@@ -1,8 +1,10 @@
 import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { type Command, encodeCommand } from '@lolraft/kvs-client';
-import { invariant, type SnapshotSource } from '@lolraft/raft-core';
+import type { Command } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
+import type { SnapshotSource } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import { KvsApp } from '../../src/machine/app.js';
 import type { FolderOptions } from '../../src/machine/values/segment-folder.js';
 import type { StateFiles } from '../../src/machine/values/state-files.js';

@@ -1,4 +1,4 @@
-import type { WatchBegin } from '@lolraft/kvs-client';
+import type { WatchBegin } from '@lolraft/kvs-client/internal';
 import { PermissionDeniedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

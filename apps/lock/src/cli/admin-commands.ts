@@ -1,4 +1,5 @@
-import { EXIT, print, processTerminal, table, type Terminal, wholeNumber } from '@lolraft/cli';
+import { EXIT, type Terminal } from '@lolraft/cli';
+import { print, processTerminal, table, wholeNumber } from '@lolraft/cli/internal';
 import { type NamespaceView, NotHeldError, type Quotas } from '@lolraft/lock-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command } from 'commander';

@@ -1,4 +1,5 @@
-import { bytesToJson, EXIT, print } from '@lolraft/cli';
+import { bytesToJson, EXIT } from '@lolraft/cli';
+import { print } from '@lolraft/cli/internal';
 import type { Leader, LockClient } from '@lolraft/lock-client';
 import { Command } from 'commander';
 import { Interruptions } from './interruptions.js';

@@ -1,4 +1,5 @@
-import { bytesToJson, EXIT, print, table, wholeNumber } from '@lolraft/cli';
+import { bytesToJson, EXIT } from '@lolraft/cli';
+import { print, table, wholeNumber } from '@lolraft/cli/internal';
 import type { ObjectDetails, StakeView } from '@lolraft/lock-client';
 import { Command } from 'commander';
 import { addClientOptions, type ClientOptions, withClient } from './session.js';

@@ -1,4 +1,4 @@
-import { milliseconds, missingUnitNote, processTerminal, wholeNumber } from '@lolraft/cli';
+import { milliseconds, missingUnitNote, processTerminal, wholeNumber } from '@lolraft/cli/internal';
 import type { Lock, LockClient } from '@lolraft/lock-client';
 import { Command, Option } from 'commander';
 import { runHolding } from './run-holding.js';

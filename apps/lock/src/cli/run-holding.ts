@@ -1,4 +1,5 @@
-import { describeFailure, EXIT, isUserFacing } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { describeFailure, isUserFacing } from '@lolraft/cli/internal';
 import { type Lock, type LockClient, NotAcquiredError } from '@lolraft/lock-client';
 import { onAbort } from '@lolraft/raft-core/internal';
 import { Child, CommandError } from './child.js';

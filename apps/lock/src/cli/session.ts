@@ -1,6 +1,7 @@
 import { hostname } from 'node:os';
 import process from 'node:process';
-import { addConnectionOptions, connectionOf, type ConnectionOptions, processTerminal, runCommand } from '@lolraft/cli';
+import { addConnectionOptions, connectionOf, type ConnectionOptions } from '@lolraft/cli';
+import { processTerminal, runCommand } from '@lolraft/cli/internal';
 import { LockClient } from '@lolraft/lock-client';
 import type { Command } from 'commander';
 

@@ -1,4 +1,5 @@
-import { type Leadership, NO_FORWARDING } from '@lolraft/app/parts';
+import type { Leadership } from '@lolraft/app/parts';
+import { NO_FORWARDING } from '@lolraft/app/parts/internal';
 import type { MethodContext } from '@lolraft/raft-core';
 import {
   type Command,

@@ -1,4 +1,5 @@
-import { MAX_KEPT_SESSIONS, type proto } from '@lolraft/lock-client';
+import type { proto } from '@lolraft/lock-client';
+import { MAX_KEPT_SESSIONS } from '@lolraft/lock-client/internal';
 import { InvalidArgumentError, type MethodContext } from '@lolraft/raft-core';
 import type { ReleaseResult, RequestId, Token } from '../machine/index.js';
 import type { AcquireHandler, AcquireHandlerDeps } from './acquire-handler.js';

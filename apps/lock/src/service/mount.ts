@@ -1,15 +1,12 @@
+import { decodeMessage, encodeMessage, type MessageType, proto } from '@lolraft/lock-client';
 import {
-  decodeMessage,
-  encodeMessage,
   LOCK_DESCRIPTORS,
   LOCK_METHODS,
   LOCK_SERVICE,
   MAX_REQUEST_BYTES,
   type LockMethod,
-  type MessageType,
-  proto,
   requestTooLong,
-} from '@lolraft/lock-client';
+} from '@lolraft/lock-client/internal';
 import { InvalidArgumentError, type MethodContext, type MountedMethod, type MountedService } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { LockMethods } from './methods.js';

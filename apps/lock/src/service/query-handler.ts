@@ -1,4 +1,5 @@
-import { type proto, sessionHex } from '@lolraft/lock-client';
+import type { proto } from '@lolraft/lock-client';
+import { sessionHex } from '@lolraft/lock-client/internal';
 import type { MethodContext } from '@lolraft/raft-core';
 import { type QueryResponse, decodeQueryResponse, encodeQuery, type Query, type Token } from '../machine/index.js';
 import type { LockGroup } from './lock-group.js';

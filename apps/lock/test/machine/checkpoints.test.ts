@@ -2,7 +2,8 @@ import { ClusterVersionError, InvalidArgumentError, RaftError } from '@lolraft/r
 import { expect } from 'chai';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, it } from 'mocha';
-import { type CheckpointSessions, decodeCommand, encodeCommand, encodeResult, LockApp } from '../../src/index.js';
+import { type CheckpointSessions, LockApp } from '../../src/index.js';
+import { decodeCommand, encodeCommand, encodeResult } from '../../src/machine/index.js';
 import { sessionId, storedBytes, World } from './support/world.js';
 
 const GOLDEN = new URL('../../../test/machine/fixtures/v2.json', import.meta.url);

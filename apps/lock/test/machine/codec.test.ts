@@ -3,8 +3,8 @@ import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, it } from 'mocha';
+import { type Command, LockApp } from '../../src/index.js';
 import {
-  type Command,
   decodeQueryResponse,
   decodeCommand,
   decodeQuery,
@@ -13,9 +13,8 @@ import {
   encodeCommand,
   encodeQuery,
   encodeResult,
-  LockApp,
   MAX_EXPIRY_BATCH,
-} from '../../src/index.js';
+} from '../../src/machine/index.js';
 import { responses, commands, queries, results, sampleWorld } from './support/samples.js';
 import { sessionId, storedBytes } from './support/world.js';
 

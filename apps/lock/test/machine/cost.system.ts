@@ -1,7 +1,8 @@
 import { newTree } from '@lolraft/app/parts';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { type LockApp, MAX_EXPIRY_BATCH, type Want } from '../../src/index.js';
+import type { LockApp, Want } from '../../src/index.js';
+import { MAX_EXPIRY_BATCH } from '../../src/machine/index.js';
 import { fill, WAITERS_OF_EACH } from './support/large.js';
 import { expectType, sessionId, type World } from './support/world.js';
 

@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { DEFAULT_QUOTAS, LockApp, MAX_STAKE_REQUESTS, type Want } from '../../src/index.js';
+import { LockApp, type Want } from '../../src/index.js';
+import { DEFAULT_QUOTAS, MAX_STAKE_REQUESTS } from '../../src/machine/index.js';
 import { asToken, expectType, requestId, sessionId, World } from './support/world.js';
 
 const mutex: Want = { kind: 'mutex' };

@@ -2,7 +2,8 @@ import { CorruptionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { LOCK_BACKUP } from '../../src/node-app.js';
-import { DEFAULT_QUOTAS, LockApp } from '../../src/index.js';
+import { LockApp } from '../../src/index.js';
+import { DEFAULT_QUOTAS } from '../../src/machine/index.js';
 import { restoredState } from '../../src/machine/snapshot/restored-state.js';
 import { stored, storedBytes, World } from './support/world.js';
 

@@ -1,4 +1,5 @@
-import { encodeMessage, MAX_KEPT_SESSIONS, proto, SESSION_BYTES } from '@lolraft/lock-client';
+import { encodeMessage, proto } from '@lolraft/lock-client';
+import { MAX_KEPT_SESSIONS, SESSION_BYTES } from '@lolraft/lock-client/internal';
 import { InvalidArgumentError, type MethodContext, type UnaryMethod } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

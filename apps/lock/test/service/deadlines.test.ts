@@ -1,4 +1,4 @@
-import { type DeadlineItem, DeadlineHeap } from '@lolraft/app/parts';
+import { type DeadlineItem, DeadlineHeap } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 

@@ -1,4 +1,5 @@
-import { lockErrorCode, lockErrorDetails, proto } from '@lolraft/lock-client';
+import { proto } from '@lolraft/lock-client';
+import { lockErrorCode, lockErrorDetails } from '@lolraft/lock-client/internal';
 import { type AppError, NotLeaderError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

@@ -3,7 +3,8 @@ import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
 import { Registry } from 'prom-client';
 import { PrometheusMetrics } from '@lolraft/raft-metrics/prometheus';
-import { LOCK_METRICS, lockMetricSource } from '../../src/index.js';
+import { lockMetricSource } from '../../src/index.js';
+import { LOCK_METRICS } from '../../src/service/index.js';
 import { Cluster, sessionOf } from './support/cluster.js';
 
 describe('metrics of the lock service', () => {

@@ -2,13 +2,12 @@ import {
   decodeMessage,
   encodeMessage,
   LOCK_PROTO,
-  LOCK_SERVICE,
   LockClient,
-  lockErrorCode,
   type MessageType,
   NotAcquiredError,
   proto,
 } from '@lolraft/lock-client';
+import { LOCK_SERVICE, lockErrorCode } from '@lolraft/lock-client/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { type ClientTransport, RaftHost, type Transport } from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';

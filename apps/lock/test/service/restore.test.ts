@@ -1,6 +1,6 @@
-import { lockErrorCode } from '@lolraft/lock-client';
+import { lockErrorCode } from '@lolraft/lock-client/internal';
 import { changeSnapshot, type RestoreSource } from '@lolraft/raft-core';
-import { RESTORE_GAP } from '@lolraft/cli/serve';
+import { RESTORE_GAP } from '@lolraft/cli/serve/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { LOCK_BACKUP } from '../../src/node-app.js';

@@ -1,7 +1,7 @@
 import { NotLeaderError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { encodeCommand } from '../../src/index.js';
+import { encodeCommand } from '../../src/machine/index.js';
 import { Cluster, sessionOf, sid } from './support/cluster.js';
 
 const lastIndex = ({ group }: { group: { consensusState: { log: { lastIndex: number } } } }): number =>

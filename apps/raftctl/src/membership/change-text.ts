@@ -1,5 +1,5 @@
 import { InvalidArgumentError, type MemberChange } from '@lolraft/raft-core';
-import { wholeNumber } from '@lolraft/cli';
+import { wholeNumber } from '@lolraft/cli/internal';
 import { memberId } from '@lolraft/raft-core/internal';
 
 const FORMS: Readonly<Record<MemberChange['type'], string>> = {

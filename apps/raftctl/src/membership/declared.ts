@@ -1,6 +1,6 @@
 import { parseJson } from '@lolraft/cli';
-import { clusterId, type Configuration, InvalidArgumentError, MAX_PRIORITY, type NodeId } from '@lolraft/raft-core';
-import { errorMessage, memberId } from '@lolraft/raft-core/internal';
+import { clusterId, type Configuration, InvalidArgumentError, type NodeId } from '@lolraft/raft-core';
+import { errorMessage, memberId, MAX_PRIORITY } from '@lolraft/raft-core/internal';
 
 export interface DeclaredMember {
   readonly id: NodeId;

@@ -1,15 +1,5 @@
-import {
-  type Configuration,
-  findMember,
-  goalOf,
-  isJoint,
-  leave,
-  type Member,
-  type MemberChange,
-  membersOf,
-  nextStep,
-  type NodeId,
-} from '@lolraft/raft-core';
+import type { Configuration, Member, MemberChange, NodeId } from '@lolraft/raft-core';
+import { findMember, goalOf, isJoint, leave, membersOf, nextStep } from '@lolraft/raft-core/internal';
 
 /**
  * Describes for an operator how the leader will make these changes: the configurations that it appends, and its waits.

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
-import type { ResourceHeader, SnapshotRecord, SnapshotStore } from '@lolraft/raft-core';
-import { isCheckpoint, readResourceHeader } from '@lolraft/raft-core/internal';
+import type { SnapshotRecord, SnapshotStore } from '@lolraft/raft-core';
+import { isCheckpoint, readResourceHeader, type ResourceHeader } from '@lolraft/raft-core/internal';
 
 /** The folder of a data directory in which apps keep their own files. */
 export const STATE_FOLDER = 'state';

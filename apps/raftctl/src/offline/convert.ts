@@ -1,4 +1,5 @@
-import { EXIT, table } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { table } from '@lolraft/cli/internal';
 import { type ConvertedDirectory, convertDirectory, STORAGE_NAMES } from '@lolraft/data-directory';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Call } from '../command.js';

@@ -1,4 +1,5 @@
-import { decodeConfiguration, EntryKind, isEntryKind, type Member, RaftError } from '@lolraft/raft-core';
+import { EntryKind, type Member, RaftError } from '@lolraft/raft-core';
+import { decodeConfiguration, isEntryKind } from '@lolraft/raft-core/internal';
 
 const NAMES: Readonly<Record<EntryKind, string>> = {
   [EntryKind.Noop]: 'no-op',

@@ -1,13 +1,9 @@
 import { dependsOnState, EntryOutcomes } from '@lolraft/app/internal';
-import { bytesToJson, EXIT, printableJson, wholeNumber } from '@lolraft/cli';
+import { bytesToJson, EXIT } from '@lolraft/cli';
+import { printableJson, wholeNumber } from '@lolraft/cli/internal';
 import { existingFormat } from '@lolraft/data-directory';
-import {
-  ENTRY_HEADER_BYTES,
-  EntryKind,
-  type InspectedEntry,
-  type InspectedGroup,
-  InvalidArgumentError,
-} from '@lolraft/raft-core';
+import { EntryKind, type InspectedEntry, type InspectedGroup, InvalidArgumentError } from '@lolraft/raft-core';
+import { ENTRY_HEADER_BYTES } from '@lolraft/raft-core/internal';
 import { entryCells, type ShownEntry, shownEntry } from '../app-entries.js';
 import type { Call } from '../command.js';
 import { configurationText, kindName } from './kinds.js';

@@ -1,7 +1,8 @@
 import { open, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { dependsOnState, Incidents } from '@lolraft/app/internal';
-import { EXIT, LocalFileError, wholeNumber } from '@lolraft/cli';
+import { EXIT, LocalFileError } from '@lolraft/cli';
+import { wholeNumber } from '@lolraft/cli/internal';
 import { existingFormat } from '@lolraft/data-directory';
 import {
   DEFAULT_GROUP,

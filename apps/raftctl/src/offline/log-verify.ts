@@ -1,20 +1,25 @@
 import { withAdvice } from '@lolraft/raft-client/internal';
-import { EXIT, table } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { table } from '@lolraft/cli/internal';
 import { existingFormat } from '@lolraft/data-directory';
 import {
   crc32c,
-  damageAdvice,
   DamagedDirectoryError,
-  decodeConfiguration,
   type DirectoryFormat,
   EntryKind,
   type InspectedGroup,
   RaftError,
   type SnapshotStore,
   type StoreInspection,
-  tagged,
 } from '@lolraft/raft-core';
-import { decodeStoreNotes, openSnapshotBytes, parseStoredMemberName } from '@lolraft/raft-core/internal';
+import {
+  decodeStoreNotes,
+  openSnapshotBytes,
+  parseStoredMemberName,
+  damageAdvice,
+  decodeConfiguration,
+  tagged,
+} from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 import { findFileProblems, readCheckpointHeader } from './checkpoint-files.js';
 import { payloadOf, selectGroups } from './log-dump.js';

@@ -1,9 +1,9 @@
 import { EXIT } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage, parseDuration, type Warn } from '@lolraft/raft-core/internal';
-import { checkRole, createToken, formatToken, parseAccessFile, type TokenRecord } from '@lolraft/transport-kit';
+import { createToken, formatToken, parseAccessFile, type TokenRecord } from '@lolraft/transport-kit';
 import { Command } from 'commander';
-import { appendMadeLine, nextTokenId, parseDate, readDate } from '@lolraft/transport-kit/internal';
+import { appendMadeLine, nextTokenId, parseDate, readDate, checkRole } from '@lolraft/transport-kit/internal';
 import type { Call, Calls } from '../command.js';
 
 const HELP = `

@@ -1,7 +1,6 @@
 // After a compaction, entries that the archive lacks exist only in memory. A restart then leaves a gap in the archive.
 import { setTimeout } from 'node:timers/promises';
-import { survey } from '@lolraft/cli';
-import { statusesOf } from '@lolraft/raft-client/internal';
+import { statusesOf, survey } from '@lolraft/raft-client/internal';
 import { DEFAULT_GROUP, type NodeStatus } from '@lolraft/raft-core';
 import type { OnlineCall } from '../command.js';
 import { findAllGroups } from './find-groups.js';

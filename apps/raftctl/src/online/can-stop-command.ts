@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT, healthReport } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { healthReport } from '@lolraft/cli/internal';
 import {
   failsStatus,
   problemLine,

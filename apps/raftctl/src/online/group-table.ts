@@ -1,4 +1,4 @@
-import { table } from '@lolraft/cli';
+import { table } from '@lolraft/cli/internal';
 import { type GroupRow, groupStatesText } from '@lolraft/raft-client/internal';
 
 const MAX_ROWS = 20;

@@ -1,5 +1,4 @@
-import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { hostOfReplica, CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import type { Call } from '../command.js';
 
 /** Notes and returns the nodes that lack the wanted version: by default the highest of any node or this build. */

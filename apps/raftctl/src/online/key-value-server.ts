@@ -1,6 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { RaftError } from '@lolraft/raft-core';
-import { mapAt } from '@lolraft/sharding/client';
+import { mapAt } from '@lolraft/sharding/client/internal';
 
 /** A method that only reads, and that every node of the key-value server has, in every release. */
 const KVS_METHOD = ['lol.kvs.v1.Lessor', 'TimeToLive'] as const;

@@ -1,4 +1,5 @@
-import { EXIT, isUserFacing, milliseconds, table, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { isUserFacing, milliseconds, table, wholeNumber } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import {
   type MetricsSample,

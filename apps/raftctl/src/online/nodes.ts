@@ -1,4 +1,4 @@
-import { survey, type Survey } from '@lolraft/cli';
+import { survey, type Survey } from '@lolraft/raft-client/internal';
 import {
   type MemberStatus,
   type NodeStatus,

@@ -1,4 +1,4 @@
-import { groupStatus } from '@lolraft/cli';
+import { groupStatus } from '@lolraft/cli/internal';
 import {
   combineGroups,
   diagnose,

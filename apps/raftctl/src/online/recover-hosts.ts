@@ -1,4 +1,5 @@
-import { commaList, EXIT } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { commaList } from '@lolraft/cli/internal';
 import {
   checkArchivedWrites,
   fetchArchivedWrites,

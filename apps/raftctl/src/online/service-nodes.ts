@@ -1,6 +1,7 @@
 import { InvalidArgumentError, type MemberStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
-import { hostsOf, type ServiceHealth, type ShardMap } from '@lolraft/sharding';
+import type { ServiceHealth, ShardMap } from '@lolraft/sharding';
+import { hostsOf } from '@lolraft/sharding/internal';
 import type { OnlineCall } from '../command.js';
 import { memberOf, requireResponse } from './nodes.js';
 import { type StatusOfGroups, withOtherGroups } from './other-groups.js';

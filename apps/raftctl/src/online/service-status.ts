@@ -1,5 +1,5 @@
-import { serviceStatus, table } from '@lolraft/cli';
-import { shardsStatus } from '@lolraft/sharding';
+import { serviceStatus, table } from '@lolraft/cli/internal';
+import { shardsStatus } from '@lolraft/sharding/internal';
 import type { OnlineCall } from '../command.js';
 
 type Shards = NonNullable<Awaited<ReturnType<typeof shardsStatus>>>;

@@ -1,4 +1,5 @@
-import { EXIT, isUserFacing, table, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { isUserFacing, table, wholeNumber } from '@lolraft/cli/internal';
 import { InvalidArgumentError, type Setting } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';

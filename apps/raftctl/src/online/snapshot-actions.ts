@@ -1,7 +1,7 @@
-import { nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from '@lolraft/cli/backup';
+import { nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from '@lolraft/cli/backup/internal';
 import { InvalidArgumentError, MethodNotFoundError } from '@lolraft/raft-core';
-import { openShardState, saveBackup, ShardClient } from '@lolraft/sharding';
-import { requestBackup } from '@lolraft/sharding/internal';
+import { ShardClient } from '@lolraft/sharding';
+import { requestBackup, openShardState, saveBackup } from '@lolraft/sharding/internal';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { Call, OnlineCall } from '../command.js';
 import { hasShards } from './shards/has-shards.js';

@@ -1,15 +1,14 @@
 import { statSync } from 'node:fs';
+import { EXIT, readPemFile } from '@lolraft/cli';
 import {
-  EXIT,
   groupStatus,
   healthReport,
-  readPemFile,
   responseToJson,
   STATUS_HELP,
   statusTable,
   statusWarnings,
   table,
-} from '@lolraft/cli';
+} from '@lolraft/cli/internal';
 import { DEFAULT_GROUP, type MemberStatus, type NodeStatus } from '@lolraft/raft-core';
 import {
   type Problem,

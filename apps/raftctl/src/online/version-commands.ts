@@ -1,4 +1,5 @@
-import { EXIT, table, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { table, wholeNumber } from '@lolraft/cli/internal';
 import { statusesOf } from '@lolraft/raft-client/internal';
 import { InvalidArgumentError, type NodeStatus, RaftError, type VersionRange } from '@lolraft/raft-core';
 import { Command } from 'commander';

@@ -1,4 +1,5 @@
-import { copyBytes, AppFailedError, EntryTooLargeError, ProtocolError, type AppliedCommand } from '@lolraft/raft-core';
+import { AppFailedError, EntryTooLargeError, ProtocolError, type AppliedCommand } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import type { AppConnection } from '../connection.js';
 import { AppReportedError } from '../errors.js';
 import { FrameType } from '../frame.js';

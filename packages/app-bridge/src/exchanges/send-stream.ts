@@ -1,4 +1,4 @@
-import { copyBytes } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import type { AppConnection } from '../connection.js';
 import { FrameType, HEAD_BYTES } from '../frame.js';
 import type { Outflow } from '../outflow.js';

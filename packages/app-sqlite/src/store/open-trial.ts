@@ -8,8 +8,8 @@
 // 3. No checkpoint is recorded ahead of deferred records. So after a crash, the log still has their entries.
 // 4. Any other entry, the end of the term, a close or `MAX_IDLE` rolls the trial back. Its entry is then replayed.
 import { decodeMessage, type Entry, isMessage } from '@lolraft/app/internal';
-import { type AppliedCommand, invariant } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import type { AppliedCommand } from '@lolraft/raft-core';
+import { onAbort, invariant } from '@lolraft/raft-core/internal';
 import type { RecordWriter } from './records.js';
 import type { BoundStatement, Thread } from './thread.js';
 

@@ -21,13 +21,12 @@ import {
   type AppliedPosition,
   ClosedError,
   type DurableState,
-  invariant,
   type MaybePromise,
   type SnapshotSource,
   type StoredSnapshot,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, invariant } from '@lolraft/raft-core/internal';
 import { loadBinding } from '../sql/load-binding.js';
 import { asStorageError, isDamage, isDiskError } from '../sql/errors.js';
 import { select } from '../sql/operator-sql.js';

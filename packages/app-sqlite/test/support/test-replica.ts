@@ -3,13 +3,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
 import { decodeResult, encode, encodeMessage, Replica, Workers } from '@lolraft/app/internal';
-import {
-  AppError,
-  type AppliedCommand,
-  type SnapshotSource,
-  type StoredSnapshot,
-  unwrapResponse,
-} from '@lolraft/raft-core';
+import { AppError, type AppliedCommand, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import type { Sql } from './app.js';
 import { BINDING } from './binding.js';
 

@@ -4,12 +4,11 @@ import {
   type AppHost,
   type AppliedCommand,
   CorruptionError,
-  encodeError,
   type RaftApp,
   StorageFailedError,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { complete, type Stepwise } from '@lolraft/raft-core/internal';
+import { complete, type Stepwise, encodeError } from '@lolraft/raft-core/internal';
 import type { ClassVersion } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { errorMessage, migrating, versionPending, wrongCode } from '../errors.js';

@@ -1,5 +1,5 @@
-import { type AppHost, waitFor } from '@lolraft/raft-core';
-import { backoff, TimeSlicer, complete, type Stepwise } from '@lolraft/raft-core/internal';
+import type { AppHost } from '@lolraft/raft-core';
+import { backoff, TimeSlicer, complete, type Stepwise, waitFor } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack, invalidValue } from '../errors.js';
 import { CHANGES_SINCE, type UpgradeFailure } from '../machine/messages.js';
 import type { Version } from '../define-app.js';

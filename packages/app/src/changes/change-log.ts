@@ -1,4 +1,5 @@
-import { AppError, type AppliedCommand, encodeError } from '@lolraft/raft-core';
+import { AppError, type AppliedCommand } from '@lolraft/raft-core';
+import { encodeError } from '@lolraft/raft-core/internal';
 import { versionPending } from '../errors.js';
 import { beginEntry, type Commands, dateAfter, evaluate, responseWithoutResult } from '../machine/evaluate.js';
 import { keyClockAfter } from '../machine/key-clock.js';

@@ -13,8 +13,15 @@
 // 3. A leader transfers only to a better build: see `compareBuilds`. That order has no cycle, so the transfers end.
 // 4. A node is stuck only while its build cannot lead.
 // 5. A stopping leader hands over to an older build only once its program has no calls left: they would wait forever.
-import { type AppHost, invariant, type NodeId, RaftError, waitFor } from '@lolraft/raft-core';
-import { backoff, type LeadershipControl, onAbort, type SuccessorPolicy } from '@lolraft/raft-core/internal';
+import { type AppHost, type NodeId, RaftError } from '@lolraft/raft-core';
+import {
+  backoff,
+  type LeadershipControl,
+  onAbort,
+  type SuccessorPolicy,
+  invariant,
+  waitFor,
+} from '@lolraft/raft-core/internal';
 import { idsOf, splitIds } from '../declared-migrations.js';
 import { errorMessage, errorStack } from '../errors.js';
 import type { Leader } from '../group/leader.js';

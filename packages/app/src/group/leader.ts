@@ -1,4 +1,5 @@
-import { AppError, type AppHost, type Clock, RaftError, unwrapResponse, waitFor } from '@lolraft/raft-core';
+import { AppError, type AppHost, type Clock, RaftError } from '@lolraft/raft-core';
+import { unwrapResponse, waitFor } from '@lolraft/raft-core/internal';
 import type { Operation } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { Entries } from './entries.js';

@@ -1,4 +1,5 @@
-import { type AppHost, UnavailableError, unwrapResponse } from '@lolraft/raft-core';
+import { type AppHost, UnavailableError } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { keyTime } from '../machine/key-clock.js';
 import { KEY_CLOCK_SINCE } from '../machine/messages.js';
 import type { Entries } from '../group/entries.js';

@@ -1,5 +1,5 @@
-import { checkOptionNames, type CodedApp, InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
-import { readLog } from '@lolraft/raft-core/internal';
+import { type CodedApp, InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
+import { readLog, checkOptionNames } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import type { EngineOptions } from '../machine/engine.js';

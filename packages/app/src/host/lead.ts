@@ -1,4 +1,4 @@
-import { waitFor } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { errorStack } from '../errors.js';
 import type { Leader } from '../group/leader.js';
 import { retryDelay } from './handler-runs.js';

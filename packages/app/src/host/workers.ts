@@ -1,7 +1,13 @@
 import { AsyncResource } from 'node:async_hooks';
-import { checkOptionNames, InvalidArgumentError, type OptionNames, type OptionsInput } from '@lolraft/raft-core';
+import { InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { captureRootContext, detached, toMilliseconds } from '@lolraft/raft-core/internal';
+import {
+  captureRootContext,
+  detached,
+  toMilliseconds,
+  checkOptionNames,
+  type OptionNames,
+} from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import { NAME, type Version, versionOf } from '../define-app.js';
 import { queueOf, type Task } from '../machine/tasks.js';

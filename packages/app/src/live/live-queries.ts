@@ -5,9 +5,8 @@ import {
   NotLeaderError,
   OverloadedError,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { onAbort, waitFor } from '@lolraft/raft-core/internal';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import { decodeRequest, textOf } from '../machine/messages.js';
 import { Dependencies } from './dependencies.js';

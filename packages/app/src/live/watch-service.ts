@@ -1,5 +1,5 @@
-import { AppError, encodeError, InvalidArgumentError, type MountedService, OverloadedError } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { AppError, InvalidArgumentError, type MountedService, OverloadedError } from '@lolraft/raft-core';
+import { onAbort, encodeError } from '@lolraft/raft-core/internal';
 import { textOf } from '../machine/messages.js';
 import {
   decodeFrame,

@@ -1,4 +1,5 @@
-import { BLANK_CONFIGURATION, clusterId, DEFAULT_GROUP, encodeResource, nodeId } from '@lolraft/raft-core';
+import { clusterId, DEFAULT_GROUP, nodeId } from '@lolraft/raft-core';
+import { BLANK_CONFIGURATION, encodeResource } from '@lolraft/raft-core/internal';
 import { NO_STATE } from '../state/stored-state.js';
 import { type Contents, writeSnapshot } from './snapshot.js';
 import { Tasks } from './tasks.js';

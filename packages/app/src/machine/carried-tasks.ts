@@ -1,5 +1,6 @@
 // The timers, effects and idempotency keys of a backup, for a cluster that takes its rows from a plain SQLite file.
-import { InvalidArgumentError, openResource } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { openResource } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import type { BackupContents } from './backup.js';
 import { isMessage } from './messages.js';

@@ -1,7 +1,7 @@
 // Commands, timers and the other entries of tasks. A log of calls evaluates them on every node, when it applies them.
 // A log of changes does so only at the leader, on a working copy of the state.
-import { AppError, encodeError, UnknownEntryError } from '@lolraft/raft-core';
-import { encodeErrorWithData } from '@lolraft/raft-core/internal';
+import { AppError, UnknownEntryError } from '@lolraft/raft-core';
+import { encodeErrorWithData, encodeError } from '@lolraft/raft-core/internal';
 import { FUNCTION_SUSPENDED, VERSION_PENDING } from '../errors.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { CommandInfo } from './context.js';

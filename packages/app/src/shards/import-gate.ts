@@ -1,4 +1,5 @@
-import { type AppHost, waitFor } from '@lolraft/raft-core';
+import type { AppHost } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { errorMessage, versionPending } from '../errors.js';
 import { describeMembers } from '../group/members.js';
 import type { Machine } from '../host/machine.js';

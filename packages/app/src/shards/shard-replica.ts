@@ -1,5 +1,5 @@
-import { type AppHost, InvalidArgumentError, invariant, type RaftApp, type SnapshotSource } from '@lolraft/raft-core';
-import { complete } from '@lolraft/raft-core/internal';
+import { type AppHost, InvalidArgumentError, type RaftApp, type SnapshotSource } from '@lolraft/raft-core';
+import { complete, invariant } from '@lolraft/raft-core/internal';
 import type { DeclaredApp } from '../declaration.js';
 import type { Version } from '../define-app.js';
 import { versionPending, wrongCode } from '../errors.js';

@@ -1,4 +1,4 @@
-import type { OptionNames } from '@lolraft/raft-core';
+import type { OptionNames } from '@lolraft/raft-core/internal';
 import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { encodeKey, type Key, prefixEnd } from './keys.js';
 import type { KeyRange } from './read-set.js';

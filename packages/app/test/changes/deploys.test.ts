@@ -1,4 +1,5 @@
-import { type AppError, nodeId, unwrapResponse } from '@lolraft/raft-core';
+import { type AppError, nodeId } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { z } from 'zod';
 import { type Context, type DeclaredApp, defineApp, type Migration, Table } from '../../src/index.js';

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { waitFor } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { SkippingClock } from '@lolraft/tool-cluster-kit';
 import { expect } from 'chai';
 import { z } from 'zod';

@@ -1,5 +1,5 @@
-import { type AppliedCommand, unwrapResponse } from '@lolraft/raft-core';
-import { complete } from '@lolraft/raft-core/internal';
+import type { AppliedCommand } from '@lolraft/raft-core';
+import { complete, unwrapResponse } from '@lolraft/raft-core/internal';
 import { recordMigrations } from '../../src/changes/record-migrations.js';
 import type { DeclaredApp } from '../../src/index.js';
 import type { Operation } from '../../src/machine/messages.js';

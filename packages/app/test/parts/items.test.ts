@@ -2,7 +2,8 @@ import { CorruptionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { ByteReader, itemPieces, ItemSplitter, PIECE_BYTES } from '../../src/parts/index.js';
+import { ByteReader, itemPieces, ItemSplitter } from '../../src/parts/index.js';
+import { PIECE_BYTES } from '../../src/parts/item-pieces.js';
 
 const MAX_ITEM = PIECE_BYTES - 4;
 

@@ -6,8 +6,8 @@ import {
   RaftHost,
   type RestoreSource,
   type VersionRange,
-  waitFor,
 } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { MemorySnapshotBucket, MemorySnapshots } from '@lolraft/memory-kit';
 import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import { Replica, type ReplicaOptions } from '../../src/host/replica.js';

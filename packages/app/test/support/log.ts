@@ -1,10 +1,5 @@
-import {
-  type AppError,
-  type AppliedCommand,
-  unwrapResponse,
-  type StoredSnapshot,
-  systemClock,
-} from '@lolraft/raft-core';
+import { type AppError, type AppliedCommand, type StoredSnapshot, systemClock } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { Replica } from '../../src/host/replica.js';
 import { Workers } from '../../src/host/workers.js';
 import type { DeclaredApp } from '../../src/index.js';

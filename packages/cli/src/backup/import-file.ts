@@ -1,14 +1,11 @@
 import { stat } from 'node:fs/promises';
+import { clusterId, CorruptionError, DEFAULT_GROUP, nodeId } from '@lolraft/raft-core';
 import {
+  readResourceHeader,
   BLANK_CONFIGURATION,
-  clusterId,
-  CorruptionError,
-  DEFAULT_GROUP,
   encodeResource,
-  nodeId,
   type ResourceHeader,
-} from '@lolraft/raft-core';
-import { readResourceHeader } from '@lolraft/raft-core/internal';
+} from '@lolraft/raft-core/internal';
 import type { AppBackup, ImportedBackup } from './app-backup.js';
 import { withFileError, readFile } from './read-file.js';
 

@@ -1,12 +1,5 @@
-import {
-  changeSnapshot,
-  openResource,
-  RESTORE_GAP,
-  type RestoreSource,
-  DEFAULT_GROUP,
-  type StoredState,
-} from '@lolraft/raft-core';
-import { parseStoredGroupName, readResourceHeader } from '@lolraft/raft-core/internal';
+import { changeSnapshot, RESTORE_GAP, type RestoreSource, DEFAULT_GROUP, type StoredState } from '@lolraft/raft-core';
+import { parseStoredGroupName, readResourceHeader, openResource } from '@lolraft/raft-core/internal';
 import type { Settings } from '../settings/settings.js';
 import type { AppBackup } from './app-backup.js';
 import { asSnapshot, importFile } from './import-file.js';

@@ -1,13 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { type FileHandle, link, open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import {
-  CorruptionError,
-  InvalidArgumentError,
-  openResource,
-  type ResourceHeader,
-  type SnapshotPart,
-} from '@lolraft/raft-core';
+import { CorruptionError, InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
+import { openResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import { LocalFileError } from '../client/local-file-error.js';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
 import { lacksHardLinks, rename } from '@lolraft/storage-kit/internal';

@@ -1,5 +1,5 @@
 import type { ClusterRule } from '@lolraft/node/internal';
-import { clusterIdOf } from '@lolraft/raft-core';
+import { clusterIdOf } from '@lolraft/raft-core/internal';
 import type { Settings } from '../settings/settings.js';
 
 /**

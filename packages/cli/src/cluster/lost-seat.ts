@@ -1,9 +1,9 @@
 import { AnyClientTransport } from '../client/client-transport.js';
 import { RaftClient } from '@lolraft/raft-client';
-import { nodeId, RaftError, systemClock, UnavailableError, waitFor } from '@lolraft/raft-core';
+import { nodeId, RaftError, systemClock, UnavailableError } from '@lolraft/raft-core';
 import { resolveMember } from '@lolraft/raft-core/internal';
 import type { ClientTlsOptions } from '@lolraft/transport-ws';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { SURVEY_TIMEOUT_MS, waitFor } from '@lolraft/raft-core/client/internal';
 
 /** The timeout of one request, the total time for retries, and the delay between retries. */
 const CALL = { timeout: SURVEY_TIMEOUT_MS };

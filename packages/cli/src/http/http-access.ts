@@ -1,7 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { PeerCertificate } from 'node:tls';
-import { type AccessRole, grants, PermissionDeniedError, UnauthenticatedError } from '@lolraft/raft-core';
-import { type AccessPolicy, Authenticator, checkPolicy, type NodeName } from '@lolraft/transport-kit';
+import { type AccessRole, PermissionDeniedError, UnauthenticatedError } from '@lolraft/raft-core';
+import { grants } from '@lolraft/raft-core/internal';
+import { type AccessPolicy, Authenticator, type NodeName } from '@lolraft/transport-kit';
+import { checkPolicy } from '@lolraft/transport-kit/internal';
 
 const BEARER = /^bearer +(\S+)$/i;
 

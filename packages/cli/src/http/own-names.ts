@@ -1,4 +1,4 @@
-import { listenAddress } from '@lolraft/node';
+import { listenAddress } from '@lolraft/node/internal';
 import { hostOf } from '@lolraft/transport-kit/internal';
 import type { Settings } from '../settings/settings.js';
 

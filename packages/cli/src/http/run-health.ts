@@ -4,7 +4,7 @@ import { print, processTerminal } from '../client/terminal.js';
 import { readPemFile } from '../client/input/text-file.js';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { probeHealth, type HealthProbeTls, listenAddress, localUrl } from '@lolraft/node';
+import { probeHealth, type HealthProbeTls, listenAddress, localUrl } from '@lolraft/node/internal';
 import { type Options, mergeWithFile, readConfig } from '../settings/config-file.js';
 import { choice, type RawSettings, pathOf, text } from '../settings/raw-settings.js';
 import { HTTP_TLS } from '../settings/settings.js';

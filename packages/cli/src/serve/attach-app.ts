@@ -1,8 +1,8 @@
 import { type HttpResponse, jsonHttpResponse, type Route } from '@lolraft/node';
 import { isAtForeignName, type Monitoring, type NodeSecurity } from '@lolraft/node/internal';
 import { PermissionDeniedError, type RaftHost, UnauthenticatedError } from '@lolraft/raft-core';
-import { DEFAULT_NODE_NAME, NodeName, nodeNameOf } from '@lolraft/transport-kit';
-import { NEEDS_CERTIFICATE, revocationCheck } from '@lolraft/transport-kit/internal';
+import { NodeName } from '@lolraft/transport-kit';
+import { NEEDS_CERTIFICATE, revocationCheck, DEFAULT_NODE_NAME, nodeNameOf } from '@lolraft/transport-kit/internal';
 import type { Logger } from 'pino';
 import { HttpAccess, type HttpCaller } from '../http/http-access.js';
 import { HttpForwarder } from '../http/http-forwarder.js';

@@ -1,6 +1,5 @@
-import { listenAddress } from '@lolraft/node';
-import { parseListen } from '@lolraft/transport-kit';
-import { type DataPort, hostOf, portAccess } from '@lolraft/transport-kit/internal';
+import { listenAddress } from '@lolraft/node/internal';
+import { type DataPort, hostOf, portAccess, parseListen } from '@lolraft/transport-kit/internal';
 import type { Settings } from '../settings/settings.js';
 import type { AppPorts, NodeApp } from './node-app.js';
 

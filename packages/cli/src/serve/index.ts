@@ -18,15 +18,3 @@ export type {
   StateCounts,
   StateReader,
 } from '../backup/app-backup.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { connectionLimits, type ConnectionLimits } from './descriptors.js';
-/** @internal */
-export { HTTP_MEMBERS, httpMembersOf, leaderAccess, memberUrlsOf, type LeaderAccess } from '../http/http-members.js';
-/** @internal */
-export { environmentName } from '../settings/settings.js';
-/** @internal */
-export { settingsOf } from '../settings/setting-list.js';
-/** @internal */
-export { MAX_RESTORE_INDEX, RESTORE_GAP, restoreSource } from '../backup/restore-source.js';

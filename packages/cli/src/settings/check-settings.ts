@@ -2,18 +2,9 @@ import { backupSettings } from './backup-settings.js';
 import { MAX_RESTORE_INDEX } from '../backup/restore-source.js';
 import { commaList } from '../client/input/comma-list.js';
 import { STORAGE_NAMES } from '@lolraft/data-directory/names';
-import {
-  clusterId,
-  DEFAULT_COMPACTION,
-  DEFAULT_CONSENSUS_OPTIONS,
-  DEFAULT_GROUP,
-  groupId,
-  InvalidArgumentError,
-  type MemberOption,
-  nodeId,
-} from '@lolraft/raft-core';
-import { listenAddress } from '@lolraft/node';
-import { defaultBootstrap } from '@lolraft/node/internal';
+import { clusterId, DEFAULT_GROUP, groupId, InvalidArgumentError, type MemberOption, nodeId } from '@lolraft/raft-core';
+import { DEFAULT_COMPACTION, DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core/internal';
+import { defaultBootstrap, listenAddress } from '@lolraft/node/internal';
 import { LOG_LEVELS } from '@lolraft/node/pino';
 import { DEFAULT_DRAIN_TIMEOUT, DEFAULT_JOIN_TIMEOUT, DEFAULT_SHUTDOWN_TIMEOUT } from './defaults.js';
 import {

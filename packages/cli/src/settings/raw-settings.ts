@@ -3,7 +3,7 @@ import { commaList } from '../client/input/comma-list.js';
 import { fileNamed } from '../client/input/text-file.js';
 import { SCHEMES } from '../client/client-transport.js';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { checkMemberAddress } from '@lolraft/transport-kit';
+import { checkMemberAddress } from '@lolraft/transport-kit/internal';
 
 /** The values from flags, environment and file, by the keys of the settings. */
 export type RawSettings = Readonly<Record<string, unknown>>;

@@ -1,5 +1,5 @@
 import { DEFAULT_STORAGE } from '@lolraft/data-directory/names';
-import { DEFAULT_COMPACTION, DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core';
+import { DEFAULT_COMPACTION, DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core/internal';
 import { DEFAULT_DRAIN_TIMEOUT, DEFAULT_JOIN_TIMEOUT, DEFAULT_SHUTDOWN_TIMEOUT } from './defaults.js';
 import type { NodeApp } from '../serve/node-app.js';
 import type { Setting, Settings } from './settings.js';

@@ -3,7 +3,10 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { expect } from 'chai';
 import { Command } from 'commander';
 import { describe, it } from 'mocha';
-import { addCommands, appProgram, callProgram, commandProcess, print, processTerminal } from '../../src/index.js';
+import { callProgram } from '../../src/index.js';
+import { addCommands, appProgram } from '../../src/client/program.js';
+import { commandProcess } from '../../src/client/command-process.js';
+import { print, processTerminal } from '../../src/client/terminal.js';
 
 /** `say` prints its argument and its input in two turns. Its exit code is the argument's length. */
 function program(): Command {

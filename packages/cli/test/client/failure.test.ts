@@ -1,7 +1,7 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { describeFailure } from '../../src/index.js';
+import { describeFailure } from '../../src/client/failure.js';
 
 describe('the text of a failure', () => {
   it('indents further lines, and escapes other control characters', () => {

@@ -5,16 +5,10 @@ import { DeadlineExceededError, InvalidArgumentError, UnavailableError } from '@
 import { expect } from 'chai';
 import { Command } from 'commander';
 import { describe, it } from 'mocha';
-import {
-  addConnectionOptions,
-  connectionOf,
-  type ConnectionOptions,
-  isUserFacing,
-  milliseconds,
-  runToExit,
-  table,
-  wholeNumber,
-} from '../../src/index.js';
+import { addConnectionOptions, connectionOf, type ConnectionOptions, runToExit } from '../../src/index.js';
+import { isUserFacing } from '../../src/client/failure.js';
+import { milliseconds, wholeNumber } from '../../src/client/input/numbers.js';
+import { table } from '../../src/client/table.js';
 
 describe('tables', () => {
   it('have columns as wide as their widest cell, and no space at the end of a line', () => {

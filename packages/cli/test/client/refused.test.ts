@@ -1,7 +1,8 @@
 import { PermissionDeniedError, UnauthenticatedError, UnavailableError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { statusTable, survey } from '../../src/index.js';
+import { statusTable } from '../../src/client/status/status-table.js';
+import { survey } from '@lolraft/raft-client/internal';
 
 describe('the status of nodes whose request fails', () => {
   it('distinguishes refused from unreachable', async () => {

@@ -10,16 +10,11 @@ import {
 import { printable } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import {
-  groupStatus,
-  isHealthy,
-  responseToJson,
-  statusTable,
-  statusWarnings,
-  survey,
-  type StatusClient,
-  waitingFor,
-} from '../../src/index.js';
+import { groupStatus } from '../../src/client/status/service-status.js';
+import { isHealthy, responseToJson, statusTable } from '../../src/client/status/status-table.js';
+import { statusWarnings } from '../../src/client/status/health-report.js';
+import { survey, type StatusClient } from '@lolraft/raft-client/internal';
+import { waitingFor } from '../../src/client/waits.js';
 
 const MEMBERS: readonly MemberStatus[] = ['n1', 'n2', 'n3'].map((id) => ({
   id: nodeId(id),

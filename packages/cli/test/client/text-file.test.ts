@@ -6,7 +6,8 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { Command, Option } from 'commander';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { fromEnvironment, parseJson, readPemFile, readTextFile, readTokenFile } from '../../src/index.js';
+import { parseJson, readPemFile, readTextFile, readTokenFile } from '../../src/index.js';
+import { fromEnvironment } from '../../src/client/input/environment.js';
 
 describe('a text file', () => {
   let folder = '';

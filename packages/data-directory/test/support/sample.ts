@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import {
   clusterId,
-  encodeSnapshotRecord,
   EntryBatch,
   EntryKind,
   type GroupId,
@@ -12,6 +11,7 @@ import {
   type RaftStorage,
   type SnapshotRecord,
 } from '@lolraft/raft-core';
+import { encodeSnapshotRecord } from '@lolraft/raft-core/internal';
 
 export const MAIN = groupId('main');
 export const IDENTITY = { cluster: clusterId('ab'.repeat(16)), node: nodeId('n1') };

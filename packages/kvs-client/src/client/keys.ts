@@ -1,5 +1,6 @@
-import { INLINE_BYTES } from '@lolraft/proto-kit';
-import { copyBytes, InvalidArgumentError } from '@lolraft/raft-core';
+import { INLINE_BYTES } from '@lolraft/proto-kit/internal';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import { MAX_KEY_BYTES } from '../model/limits.js';
 import type { KeyRange } from '../model/requests.js';
 

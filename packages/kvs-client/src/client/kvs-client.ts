@@ -10,7 +10,7 @@ import {
 } from '@lolraft/raft-client';
 import { checkedOptions } from '@lolraft/raft-client/internal';
 import { forwarded, READ_OPTIONS, warnOfUnknownOptions, WRITE_OPTIONS } from '@lolraft/raft-core/internal';
-import { RelayTransport } from '@lolraft/sharding/client';
+import { RelayTransport } from '@lolraft/sharding/client/internal';
 import type { KeyValue } from '../model/key-value.js';
 import type {
   Compare,

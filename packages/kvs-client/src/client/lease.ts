@@ -1,4 +1,5 @@
-import { type KeepAlive, type KeptLease, LeaseTime } from '@lolraft/raft-client/leases';
+import type { KeepAlive, KeptLease } from '@lolraft/raft-client/leases';
+import { LeaseTime } from '@lolraft/raft-client/leases/internal';
 import { type Clock, ClosedError, type Timer } from '@lolraft/raft-core';
 import { LeaseLostError } from './kvs-error.js';
 

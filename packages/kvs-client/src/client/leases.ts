@@ -1,4 +1,5 @@
-import { KeepAlive, LeaseTime as ClientTime } from '@lolraft/raft-client/leases';
+import { KeepAlive } from '@lolraft/raft-client/leases';
+import { LeaseTime as ClientTime } from '@lolraft/raft-client/leases/internal';
 import type { CallerOptions, RaftClient, ReadOptions, WriteOptions } from '@lolraft/raft-client';
 import { type Clock, ClosedError } from '@lolraft/raft-core';
 import {

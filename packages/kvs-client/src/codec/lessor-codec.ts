@@ -1,4 +1,5 @@
-import { decodeMessage, encodeMessage, scalars } from '@lolraft/proto-kit';
+import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import { proto } from './generated.js';
 
 /** Leases of a group that a call is about. */

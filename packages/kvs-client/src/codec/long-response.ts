@@ -1,4 +1,5 @@
-import { decodeWith, encodeMessage, encodeWith, type MessageType } from '@lolraft/proto-kit';
+import { encodeMessage, type MessageType } from '@lolraft/proto-kit';
+import { decodeWith, encodeWith } from '@lolraft/proto-kit/internal';
 import type { KeyValue } from '../model/key-value.js';
 import type { OperationResult, Response } from '../model/responses.js';
 import { proto } from './generated.js';

@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import { ProtocolError } from '@lolraft/raft-core';
 import type {
   Compare,

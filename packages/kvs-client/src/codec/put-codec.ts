@@ -1,4 +1,4 @@
-import { plainBytes } from '@lolraft/proto-kit';
+import { plainBytes } from '@lolraft/proto-kit/internal';
 import type { PutRequest } from '../model/requests.js';
 
 // A put as the generated code writes it:

@@ -1,4 +1,4 @@
-import { decodeWith, encodeWith, lendEncoded, scalars } from '@lolraft/proto-kit';
+import { decodeWith, encodeWith, lendEncoded, scalars } from '@lolraft/proto-kit/internal';
 import { ProtocolError } from '@lolraft/raft-core';
 import type { PartRequest, Query } from '../model/requests.js';
 import { proto } from './generated.js';

@@ -1,4 +1,4 @@
-import { decodeWith, encodeWith, lendEncoded, ownBytes, scalars } from '@lolraft/proto-kit';
+import { decodeWith, encodeWith, lendEncoded, ownBytes, scalars } from '@lolraft/proto-kit/internal';
 import { ProtocolError } from '@lolraft/raft-core';
 import type { KeyValue } from '../model/key-value.js';
 import type { Failure, FailureCode, LeaseInfo, OperationResult, Response, Result } from '../model/responses.js';

@@ -1,5 +1,5 @@
 // Generated from proto/ by "npm run codegen". Do not edit.
-import $protobuf from "@lolraft/proto-kit/protobuf";
+import $protobuf from "@lolraft/proto-kit/protobuf/internal";
 
 const { Reader: $Reader, Writer: $Writer } = $protobuf;
 const $noBytes = new Uint8Array(0);

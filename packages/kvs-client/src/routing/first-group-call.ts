@@ -1,5 +1,5 @@
 import type { Answer, AnswerEnd } from '@lolraft/raft-client';
-import { unwrapResponse } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { asKvsError } from '../client/kvs-error.js';
 
 /** Sends a failed request to the shards, or rejects with the error if that does not show that there are some. */

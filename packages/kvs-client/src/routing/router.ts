@@ -1,6 +1,7 @@
 import type { RaftClient, RaftClientOptions } from '@lolraft/raft-client';
 import { AppError, type Clock, DEFAULT_GROUP, RaftError } from '@lolraft/raft-core';
-import { addressesOf, GROUP_ELSEWHERE, mapAt, NOT_HERE, ShardClient } from '@lolraft/sharding/client';
+import { ShardClient } from '@lolraft/sharding/client';
+import { addressesOf, GROUP_ELSEWHERE, mapAt, NOT_HERE } from '@lolraft/sharding/client/internal';
 import { LESSOR_SERVICE } from '../model/lessor.js';
 import { FirstGroupCall } from './first-group-call.js';
 import type { RoutedClient, Routing } from './routing.js';

@@ -6,9 +6,10 @@ import type {
   ReadOptions,
   WriteOptions,
 } from '@lolraft/raft-client';
-import { AppError, copyBytes, unwrapResponse } from '@lolraft/raft-core';
-import { CrossShardError, keyOfBytes, rangeOf as shardRangeOf, type ShardClient } from '@lolraft/sharding/client';
-import { forwarded } from '@lolraft/raft-core/internal';
+import { AppError } from '@lolraft/raft-core';
+import { CrossShardError, keyOfBytes, type ShardClient } from '@lolraft/sharding/client';
+import { rangeOf as shardRangeOf } from '@lolraft/sharding/client/internal';
+import { forwarded, copyBytes, unwrapResponse } from '@lolraft/raft-core/internal';
 import { copyKeyRange, copyRange, EVERYTHING, type Range, rangeBefore, rangeOf, TO_THE_END } from '../client/keys.js';
 import { asKvsError, NOT_ON_SHARDS } from '../client/kvs-error.js';
 import { type RangeSegment, readPages } from '../client/range-pages.js';

@@ -1,5 +1,6 @@
 import type { Answer, ReadOptions } from '@lolraft/raft-client';
-import { ALL_KEYS, type KeyRange as ShardKeys, type ShardClient } from '@lolraft/sharding/client';
+import type { KeyRange as ShardKeys, ShardClient } from '@lolraft/sharding/client';
+import { ALL_KEYS } from '@lolraft/sharding/client/internal';
 import { forwarded } from '@lolraft/raft-core/internal';
 import { NOTHING, TO_THE_END } from '../client/keys.js';
 import { resultOf, type ResultOf } from '../client/result-of.js';

@@ -1,5 +1,6 @@
 import { type Clock, ClosedError, RaftError } from '@lolraft/raft-core';
-import { GROUP_ELSEWHERE, type ShardClient } from '@lolraft/sharding/client';
+import type { ShardClient } from '@lolraft/sharding/client';
+import { GROUP_ELSEWHERE } from '@lolraft/sharding/client/internal';
 import { CALLER_ERRORS, WatchCalls, type WatchedCluster } from '../watch/watch-calls.js';
 import type { FeedOptions, WatchFeed } from '../watch/watch-feed.js';
 

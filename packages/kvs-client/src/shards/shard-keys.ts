@@ -1,4 +1,5 @@
-import { ALL_KEYS, isEmptyRange, keyAfter, keyOfBytes, type KeyRange as ShardKeys } from '@lolraft/sharding/client';
+import { keyOfBytes, type KeyRange as ShardKeys } from '@lolraft/sharding/client';
+import { ALL_KEYS, isEmptyRange, keyAfter } from '@lolraft/sharding/client/internal';
 import type { Command, KeyRange, Operation, Query, TxnRequest } from '../model/requests.js';
 
 // Sharding represents a key as a string with one character for each byte.

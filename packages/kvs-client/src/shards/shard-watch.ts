@@ -1,6 +1,7 @@
-import { type Clock, RaftError, waitFor } from '@lolraft/raft-core';
-import { AsyncQueue, backoff } from '@lolraft/raft-core/internal';
-import { commonRange, isEmptyRange, type KeyRange as ShardKeys } from '@lolraft/sharding/client';
+import { type Clock, RaftError } from '@lolraft/raft-core';
+import { AsyncQueue, backoff, waitFor } from '@lolraft/raft-core/internal';
+import type { KeyRange as ShardKeys } from '@lolraft/sharding/client';
+import { commonRange, isEmptyRange } from '@lolraft/sharding/client/internal';
 import type { KeyRange } from '../model/requests.js';
 import type { RevisionChanges } from '../watch/changes.js';
 import { CompactedError } from '../watch/compacted-error.js';

@@ -1,4 +1,4 @@
-import { decodeWith, ownBytes, scalars } from '@lolraft/proto-kit';
+import { decodeWith, ownBytes, scalars } from '@lolraft/proto-kit/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { proto } from '../codec/generated.js';

@@ -1,4 +1,5 @@
-import { decodeWith, ownBytes, scalars, WireWriter } from '@lolraft/proto-kit';
+import { WireWriter } from '@lolraft/proto-kit';
+import { decodeWith, ownBytes, scalars } from '@lolraft/proto-kit/internal';
 import { ProtocolError } from '@lolraft/raft-core';
 import { proto } from '../codec/generated.js';
 import { keyValue } from '../codec/response-codec.js';

@@ -1,5 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { type Clock, waitFor } from '@lolraft/raft-core';
+import type { Clock } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 
 /** A node that is silent for this long is probed. A healthy node sends a message every five seconds. */
 const SILENCE_MS = 7_000;

@@ -8,7 +8,6 @@ import {
   InternalError,
   RaftError,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
 import { backoff } from '@lolraft/raft-core/internal';
 import { asKvsError } from '../client/kvs-error.js';
@@ -19,7 +18,7 @@ import { StreamWatchdog } from './stream-watchdog.js';
 import { WATCH_SERVICE } from './protocol.js';
 import { type FeedOptions, WatchFeed } from './watch-feed.js';
 import { WatchRequests } from './watch-requests.js';
-import { SLOW_DIAL_MS } from '@lolraft/raft-core/client/internal';
+import { SLOW_DIAL_MS, waitFor } from '@lolraft/raft-core/client/internal';
 
 /** Timeout of a status request. */
 const STATUS_MS = 5_000;

@@ -1,18 +1,18 @@
-import { holdsKey, keyOfBytes, type KeyRange, type ShardClient } from '@lolraft/sharding/client';
+import { keyOfBytes, type KeyRange, type ShardClient } from '@lolraft/sharding/client';
+import { holdsKey } from '@lolraft/sharding/client/internal';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import {
-  decodeQuery,
-  decodeResponse,
-  encodeResponse,
-  keysOf,
   type LeaseInfo,
   type LeaseRequest,
   type LeasesRequest,
   leaseRoutingKey,
   type Result,
 } from '../../src/index.js';
+import { decodeQuery } from '../../src/codec/query-codec.js';
+import { decodeResponse, encodeResponse } from '../../src/codec/response-codec.js';
+import { keysOf } from '../../src/shards/shard-keys.js';
 import { gather } from '../../src/shards/gather.js';
 
 interface Attached {

@@ -1,8 +1,11 @@
-import { holdsKey, keyOfBytes } from '@lolraft/sharding';
+import { keyOfBytes } from '@lolraft/sharding';
+import { holdsKey } from '@lolraft/sharding/internal';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { compareKey, deleteKeys, firstKeyFrom, getRange, keysOf, putKey, rangeOf } from '../../src/index.js';
+import { compareKey, deleteKeys, getRange, putKey } from '../../src/index.js';
+import { firstKeyFrom, keysOf } from '../../src/shards/shard-keys.js';
+import { rangeOf } from '../../src/client/keys.js';
 
 describe('the routing keys of a request', () => {
   it('are the keys that it touches, and none for a store-wide request', () => {

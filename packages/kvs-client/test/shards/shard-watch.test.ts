@@ -2,7 +2,8 @@ import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
 import { rangeOf as rangeOfKeys } from '../../src/client/keys.js';
-import { firstLeaseFrom, leaseRoutingKey } from '../../src/index.js';
+import { leaseRoutingKey } from '../../src/index.js';
+import { firstLeaseFrom } from '../../src/shards/shard-keys.js';
 import { partsAfterMove } from '../../src/shards/shard-watch.js';
 import { KeysMoved } from '../../src/watch/keys-moved.js';
 

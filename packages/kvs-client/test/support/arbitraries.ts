@@ -1,15 +1,6 @@
 import * as fc from 'fast-check';
-import type {
-  Command,
-  Compare,
-  Failure,
-  KeyValue,
-  Operation,
-  OperationResult,
-  Query,
-  Response,
-  Result,
-} from '../../src/index.js';
+import type { Command, Compare, KeyValue, Operation, OperationResult, Query, Result } from '../../src/index.js';
+import type { Failure, Response } from '../../src/model/responses.js';
 
 export const bytes = (max = 12) => fc.uint8Array({ maxLength: max });
 export const number = fc.oneof(fc.nat(5), fc.maxSafeNat());

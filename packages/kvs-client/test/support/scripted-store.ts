@@ -7,15 +7,11 @@ import type {
   ServiceRequest,
   ServiceResponse,
 } from '@lolraft/raft-core';
-import {
-  type Command,
-  decodeCommand,
-  decodeQuery,
-  encodeResponse,
-  type Failure,
-  type Query,
-  type Result,
-} from '../../src/index.js';
+import type { Command, Query, Result } from '../../src/index.js';
+import { decodeCommand } from '../../src/codec/command-codec.js';
+import { decodeQuery } from '../../src/codec/query-codec.js';
+import { encodeResponse } from '../../src/codec/response-codec.js';
+import type { Failure } from '../../src/model/responses.js';
 
 export interface ReceivedCall {
   readonly request: Command | Query;

@@ -1,5 +1,5 @@
-import { type Clock, waitFor } from '@lolraft/raft-core';
-import { backoff } from '@lolraft/raft-core/internal';
+import type { Clock } from '@lolraft/raft-core';
+import { backoff, waitFor } from '@lolraft/raft-core/internal';
 
 const BACKOFF = { min: 20, max: 1_000 };
 

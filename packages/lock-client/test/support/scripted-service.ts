@@ -13,7 +13,8 @@ import {
   type StreamRequest,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { LOCK_SERVICE, type LockMethod, proto, sessionHex } from '../../src/index.js';
+import { proto } from '../../src/index.js';
+import { LOCK_SERVICE, type LockMethod, sessionHex } from '../../src/protocol/index.js';
 
 type AnyMessage = MessageType<any, any>;
 const messages = proto as unknown as Record<string, AnyMessage>;

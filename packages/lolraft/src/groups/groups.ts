@@ -15,9 +15,8 @@ import {
   type RestoreSource,
   systemClock,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
-import { because, backoff, errorMessage, linkSignal, raceAbort } from '@lolraft/raft-core/internal';
+import { because, backoff, errorMessage, linkSignal, raceAbort, waitFor } from '@lolraft/raft-core/internal';
 import { ReplicaCreator, type Request } from './creator.js';
 import { isReservedByAbsent } from './decide.js';
 import { join, leave, type MoveDeps } from './moves.js';

@@ -8,9 +8,8 @@ import {
   type RaftHost,
   systemClock,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
-import { numberOfReplica } from '@lolraft/raft-core/internal';
+import { numberOfReplica, waitFor } from '@lolraft/raft-core/internal';
 import { memberOn } from './decide.js';
 import type { Replicas } from './replicas.js';
 import type { Membership } from './report.js';

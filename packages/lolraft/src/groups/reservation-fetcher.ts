@@ -1,7 +1,7 @@
 import type { Log } from '@lolraft/node';
 import type { RaftClient } from '@lolraft/raft-client';
-import { DEFAULT_GROUP, type RaftHost, systemClock, waitFor } from '@lolraft/raft-core';
-import { backoff, errorMessage } from '@lolraft/raft-core/internal';
+import { DEFAULT_GROUP, type RaftHost, systemClock } from '@lolraft/raft-core';
+import { backoff, errorMessage, waitFor } from '@lolraft/raft-core/internal';
 import type { Reservations } from './reservations.js';
 import { fetchReservations } from './service.js';
 

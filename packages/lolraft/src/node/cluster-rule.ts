@@ -1,5 +1,6 @@
 import { type ClusterRule, defaultBootstrap, initializesItself, type Membership } from '@lolraft/node/internal';
-import { clusterIdOf, type MemberOption } from '@lolraft/raft-core';
+import type { MemberOption } from '@lolraft/raft-core';
+import { clusterIdOf } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from './check-stored.js';
 import { hasPortZero, type Network } from './network.js';
 import type { CheckedOptions } from './options.js';

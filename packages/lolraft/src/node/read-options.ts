@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { STORAGE_NAMES } from '@lolraft/data-directory/names';
-import { listenAddress } from '@lolraft/node';
-import { checkRestoreEarly, readBackup, warnIfNotLocal } from '@lolraft/node/internal';
+import { checkRestoreEarly, readBackup, warnIfNotLocal, listenAddress } from '@lolraft/node/internal';
 import { clusterId, InvalidArgumentError } from '@lolraft/raft-core';
 import {
   aBoolean,

@@ -1,5 +1,5 @@
 import { addAdvice } from '@lolraft/raft-client/internal';
-import { type Health, isPassed } from '@lolraft/node';
+import type { Health } from '@lolraft/node';
 import {
   type AppParts,
   type Composition,
@@ -11,6 +11,7 @@ import {
   type RunningNode,
   type RunOptions,
   textLog,
+  isPassed,
 } from '@lolraft/node/internal';
 import { InvalidArgumentError, type MaybePromise, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
 import { classifyStore } from '@lolraft/raft-core/internal';

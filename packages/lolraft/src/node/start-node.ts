@@ -5,14 +5,13 @@ import {
   type AppCodec,
   DEFAULT_GROUP,
   type ErrorCode,
-  findMember,
   type MaybePromise,
   type RaftApp,
   RaftError,
   RaftNode,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { codecOf } from '@lolraft/raft-core/internal';
+import { codecOf, findMember } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import { PROBE_QUERY } from '../probe-query.js';
 import { snapshotsOnClose } from './last-snapshot.js';

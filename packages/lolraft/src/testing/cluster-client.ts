@@ -16,8 +16,8 @@ import {
   type ReadOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
-import { AppError, MethodNotFoundError, unwrapResponse } from '@lolraft/raft-core';
-import { detached, onAbort } from '@lolraft/raft-core/internal';
+import { AppError, MethodNotFoundError } from '@lolraft/raft-core';
+import { detached, onAbort, unwrapResponse } from '@lolraft/raft-core/internal';
 import type { Cluster } from './cluster.js';
 
 /** A real client whose calls also drive the test cluster. */

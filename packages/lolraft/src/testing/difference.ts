@@ -12,7 +12,8 @@ import {
   isMessage,
   readSnapshot,
 } from '@lolraft/app/internal';
-import { AppError, InvalidArgumentError, unwrapResponse, type SnapshotSource } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { decodeState } from '../legacy/class-app/state.js';
 
 /** A part of the state, and its two values as text. */

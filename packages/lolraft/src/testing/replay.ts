@@ -4,14 +4,11 @@ import {
   AppError,
   AppFailedError,
   type AppliedCommand,
-  checkOptionNames,
-  decodeSessions,
   InvalidArgumentError,
   SessionTable,
-  settingsOf,
   type SnapshotSource,
 } from '@lolraft/raft-core';
-import { classifyBatch } from '@lolraft/raft-core/internal';
+import { classifyBatch, checkOptionNames, decodeSessions, settingsOf } from '@lolraft/raft-core/internal';
 import type { App } from '../legacy/class-app/types.js';
 import { type Difference, isSameResult, stateDifference } from './difference.js';
 import { AppTestError, cannotRun, migrationFailed } from './errors.js';

@@ -10,13 +10,11 @@ import {
   DEFAULT_GROUP,
   type EntryBatch,
   InvalidArgumentError,
-  openResource,
-  type ResourceHeader,
   type RaftStorage,
   type StoredGroup,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { isCheckpoint } from '@lolraft/raft-core/internal';
+import { isCheckpoint, openResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { findRestorePoint, isSqliteFile, listBackups, openArchive, openBundle, SHARDS } from '@lolraft/node/internal';
 import { openBucket } from '../node/open-bucket.js';

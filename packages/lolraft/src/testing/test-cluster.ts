@@ -1,7 +1,7 @@
 import { type Background, type DeclaredApp, DeclaredClient } from '@lolraft/app';
 import { isDeclaredApp, type KeyFunctions, type MigrationReport, queueOf, refuseLead } from '@lolraft/app/internal';
-import { checkOptionNames, InvalidArgumentError, type OptionNames, type OptionsInput } from '@lolraft/raft-core';
-import { aLog, readLog, toMilliseconds } from '@lolraft/raft-core/internal';
+import { InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
+import { aLog, readLog, toMilliseconds, checkOptionNames, type OptionNames } from '@lolraft/raft-core/internal';
 import { parseDate } from '@lolraft/node/internal';
 import { AppClient } from '../legacy/class-app/client.js';
 import type { App } from '../legacy/class-app/types.js';

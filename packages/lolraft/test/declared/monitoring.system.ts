@@ -1,7 +1,7 @@
 import { rejects } from 'node:assert/strict';
 import { type DeclaredClient, hostApp } from '@lolraft/app';
 import { encodeMessage } from '@lolraft/app/internal';
-import { unwrapResponse } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { prometheusText } from '@lolraft/raft-metrics';
 import { shardApp } from '@lolraft/sharding/declared';
 import { LocalCluster, until } from '@lolraft/tool-process-kit';

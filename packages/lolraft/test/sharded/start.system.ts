@@ -2,7 +2,7 @@ import { rejects } from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { requestInit } from '@lolraft/raft-core/internal';
 import { Authority } from '@lolraft/raft-testkit/certificates';
-import { saveBackup } from '@lolraft/sharding';
+import { saveBackup } from '@lolraft/sharding/internal';
 import { shardApp } from '@lolraft/sharding/declared';
 import { LocalCluster, until } from '@lolraft/tool-process-kit';
 import { createToken } from '@lolraft/transport-ws';

@@ -1,4 +1,5 @@
-import { copyBytes, type PeerEnvelope, type PeerMessage } from '@lolraft/raft-core';
+import type { PeerEnvelope, PeerMessage } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 
 /** Deep-copies an envelope, so that the receiver shares no objects or bytes with the sender. */
 export function copyEnvelope({ group, message }: PeerEnvelope): PeerEnvelope {

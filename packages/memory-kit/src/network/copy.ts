@@ -1,11 +1,11 @@
 import {
   EntryBatch,
-  copyBytes,
   type PeerEnvelope,
   type ReceivedEnvelope,
   type ServiceResponse,
   UnknownEntryError,
 } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import { copyEnvelope as copyPlain } from './copy-envelope.js';
 
 /** Copies an envelope and decodes its entries, as a real transport would. */

@@ -3,7 +3,6 @@ import {
   AppError,
   DeadlineExceededError,
   InternalError,
-  mayHaveEffect,
   RaftError,
   type AnyRequest,
   type CallContext,
@@ -12,7 +11,7 @@ import {
   type Outcome,
 } from '@lolraft/raft-core';
 import type { Endpoint } from './exchange.js';
-import { detachedClock } from '@lolraft/raft-core/internal';
+import { detachedClock, mayHaveEffect } from '@lolraft/raft-core/internal';
 
 /**
  * A client's call or stream, which is also the node's `CallContext`. It ends with the response, or as soon as it is

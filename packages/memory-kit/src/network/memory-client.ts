@@ -1,8 +1,6 @@
 import {
   AbortedError,
   ClosedError,
-  copyBytes,
-  copyRequest,
   DeadlineExceededError,
   MethodNotFoundError,
   UnavailableError,
@@ -19,6 +17,7 @@ import {
   type StreamItem,
   type StreamRequest,
 } from '@lolraft/raft-core';
+import { copyBytes, copyRequest } from '@lolraft/raft-core/internal';
 import { copyResponse } from './copy.js';
 import type { Endpoint, Exchange } from './exchange.js';
 import { toClientError, MemoryCall } from './memory-call.js';

@@ -1,5 +1,4 @@
 import {
-  copyBytes,
   AbortedError,
   ClosedError,
   InvalidArgumentError,
@@ -17,7 +16,7 @@ import {
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { warnOfUnknownOptions, copyBytes } from '@lolraft/raft-core/internal';
 import { Interruption } from './interruption.js';
 import { MemorySnapshotBucket, pathOf, type SnapshotHook, type SnapshotStep } from './memory-bucket.js';
 import { MemorySnapshotWriter } from './memory-writer.js';

@@ -1,11 +1,11 @@
 import {
-  copyBytes,
   crc32c,
   InvalidArgumentError,
   type SavedSnapshot,
   type SnapshotTag,
   type SnapshotWriter,
 } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import { pathOf, type MemorySnapshotBucket } from './memory-bucket.js';
 
 /** The store operations that a writer needs. */

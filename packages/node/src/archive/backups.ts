@@ -1,4 +1,5 @@
-import { invariant, type MaybePromise, type ResourceHeader, type SnapshotPart } from '@lolraft/raft-core';
+import type { MaybePromise, SnapshotPart } from '@lolraft/raft-core';
+import { invariant, type ResourceHeader } from '@lolraft/raft-core/internal';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
 import type { LogUpload } from './log-upload.js';

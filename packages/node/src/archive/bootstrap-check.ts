@@ -6,7 +6,6 @@ import {
   type Archive,
   IdentityMismatchError,
   type MemberOption,
-  membersOf,
   RaftError,
   UnavailableError,
 } from '@lolraft/raft-core';
@@ -17,6 +16,7 @@ import {
   raceAbort,
   type WaitingControl,
   readResourceHeader,
+  membersOf,
 } from '@lolraft/raft-core/internal';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import type { RestoreFiles } from '../backup/restore-files.js';

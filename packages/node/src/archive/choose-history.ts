@@ -1,5 +1,5 @@
 // Which history a restore reads (rule 27). This file sends no request: `find-history.ts` lists the archive first.
-import { invariant } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import { chainOf, type History, type ListedHistory, rootOf } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import { MAX_SKEW, type Point } from './parts.js';

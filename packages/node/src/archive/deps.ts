@@ -1,5 +1,5 @@
-import { type Archive, type RaftGroup, systemClock, waitFor } from '@lolraft/raft-core';
-import { backoff, errorMessage } from '@lolraft/raft-core/internal';
+import { type Archive, type RaftGroup, systemClock } from '@lolraft/raft-core';
+import { backoff, errorMessage, waitFor } from '@lolraft/raft-core/internal';
 import type { BackupSchedule } from './options.js';
 import type { ArchiveReport, ProblemKind } from './report.js';
 

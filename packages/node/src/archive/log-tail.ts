@@ -1,4 +1,5 @@
-import { copyBytes, EntryBatch } from '@lolraft/raft-core';
+import { EntryBatch } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import type { DateMark, Entries } from './segment.js';
 
 const RUN_BYTES = 512 * 1024;

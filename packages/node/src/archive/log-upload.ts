@@ -1,5 +1,5 @@
-import { CorruptionError, EntryBatch, invariant } from '@lolraft/raft-core';
-import { readResourceHeader } from '@lolraft/raft-core/internal';
+import { CorruptionError, EntryBatch } from '@lolraft/raft-core';
+import { readResourceHeader, invariant } from '@lolraft/raft-core/internal';
 import type { ArchiveDeps } from './deps.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
 import { type Backup, endOf, lastSegments, listBackups, type Segment } from './parts.js';

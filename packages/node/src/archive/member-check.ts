@@ -1,6 +1,5 @@
 import { hasJoined, phaseOf } from '@lolraft/raft-client/internal';
-import { membersOf } from '@lolraft/raft-core';
-import { eraOf } from '@lolraft/raft-core/internal';
+import { eraOf, membersOf } from '@lolraft/raft-core/internal';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, repeat } from './deps.js';
 import { historyOf, listMarked, type MarkedHistory, storesOf } from './own-history.js';
 import { endOf, lastSegments, listBackups } from './parts.js';

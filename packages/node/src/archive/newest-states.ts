@@ -1,6 +1,6 @@
 // A restore may go back before later states of its cluster. An app that must not repeat their numbers reads them here.
-import { type Archive, openResource } from '@lolraft/raft-core';
-import { errorMessage, raceAbort } from '@lolraft/raft-core/internal';
+import type { Archive } from '@lolraft/raft-core';
+import { errorMessage, raceAbort, openResource } from '@lolraft/raft-core/internal';
 import { historyText, type ListedHistory, listRecords, rootOf } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 

@@ -3,8 +3,8 @@
  * member stores the id of its data directory there. A cluster that finds only other directories, or another log,
  * begins CLUSTER-ERA-1, and so on.
  */
-import { type Archive, type Configuration, membersOf } from '@lolraft/raft-core';
-import { eraOf } from '@lolraft/raft-core/internal';
+import type { Archive, Configuration } from '@lolraft/raft-core';
+import { eraOf, membersOf } from '@lolraft/raft-core/internal';
 import { listByHistory } from './parts.js';
 
 /** What a replica or a backup shows of its history. */

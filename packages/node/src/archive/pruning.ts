@@ -1,4 +1,4 @@
-import { invariant } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import type { ArchiveDeps } from './deps.js';
 import { deleteAll, mergeSegments } from './merge.js';
 import { type Backup, listBackups, listSegments, type Segment, SHARDS } from './parts.js';

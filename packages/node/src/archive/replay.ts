@@ -1,12 +1,9 @@
 import { writeFile } from 'node:fs/promises';
 import {
   type AppliedCommand,
-  encodeResource,
-  encodeSessions,
   type EntryBatch,
   InvalidArgumentError,
   type MaybePromise,
-  openResource,
   type RaftApp,
   type SessionTable,
   type StoredSnapshot,
@@ -20,6 +17,9 @@ import {
   ResultDigest,
   sizeText,
   TimeSlicer,
+  encodeResource,
+  encodeSessions,
+  openResource,
 } from '@lolraft/raft-core/internal';
 import { counted } from '../backup/counted.js';
 import type { Bundle } from './bundle.js';

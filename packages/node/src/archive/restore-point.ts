@@ -1,13 +1,12 @@
 import {
   type Archive,
   type Configuration,
-  decodeConfiguration,
   CorruptionError,
   type EntryBatch,
   EntryKind,
   InvalidArgumentError,
 } from '@lolraft/raft-core';
-import { hostOfReplica, sizeText } from '@lolraft/raft-core/internal';
+import { hostOfReplica, sizeText, decodeConfiguration } from '@lolraft/raft-core/internal';
 import { counted } from '../backup/counted.js';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { encodeBundle } from './bundle.js';

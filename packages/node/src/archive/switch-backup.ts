@@ -1,10 +1,5 @@
-import {
-  type ClusterId,
-  encodeResource,
-  encodeSessions,
-  type RaftGroup,
-  type SnapshotSource,
-} from '@lolraft/raft-core';
+import type { ClusterId, RaftGroup, SnapshotSource } from '@lolraft/raft-core';
+import { encodeResource, encodeSessions } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
 import { throttled } from './backups.js';

@@ -1,14 +1,14 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { type Archive, CorruptionError, InvalidArgumentError, type MaybePromise } from '@lolraft/raft-core';
 import {
-  type Archive,
-  CorruptionError,
-  InvalidArgumentError,
-  type MaybePromise,
+  durationText,
+  scanResource,
+  sizeText,
+  readResourceHeader,
   type ResourceHeader,
-} from '@lolraft/raft-core';
-import { durationText, scanResource, sizeText, readResourceHeader } from '@lolraft/raft-core/internal';
+} from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
 import { searchNewestStates, type StateSearch, type StateTest } from '../archive/newest-states.js';

@@ -4,16 +4,20 @@ import { text } from 'node:stream/consumers';
 import {
   changeSnapshot,
   InvalidArgumentError,
-  openResource,
   RaftError,
   RESTORE_GAP,
   type MaybePromise,
-  type ResourceHeader,
   type RestoreSource,
   StorageFullError,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { errorMessage, RESTORE_LABEL, scanResource } from '@lolraft/raft-core/internal';
+import {
+  errorMessage,
+  RESTORE_LABEL,
+  scanResource,
+  openResource,
+  type ResourceHeader,
+} from '@lolraft/raft-core/internal';
 import { readBackupFile } from './read-backup-file.js';
 import { type ImportParts, importPartsOf } from './with-tasks.js';
 

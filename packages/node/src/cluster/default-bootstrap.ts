@@ -1,5 +1,4 @@
-import { isLoopback } from '@lolraft/transport-kit';
-import { type DataPort, hostOf } from '@lolraft/transport-kit/internal';
+import { type DataPort, hostOf, isLoopback } from '@lolraft/transport-kit/internal';
 
 /**
  * A cluster that only this machine can reach begins by itself, as an empty folder gives an empty database. On a

@@ -7,12 +7,11 @@ import {
   type RaftHost,
   systemClock,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
 import { errorMessage, onAbort } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
 import { fetchPeer, type Peer } from '@lolraft/raft-client/client/internal';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { SURVEY_TIMEOUT_MS, waitFor } from '@lolraft/raft-core/client/internal';
 
 /** Milliseconds between two searches for members that have moved. */
 const POLL_INTERVAL = 1_000;

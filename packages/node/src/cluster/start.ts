@@ -1,5 +1,5 @@
 // The I/O around `planStart`: gather facts, plan, act.
-import { AbortedError, type StoredState, systemClock, waitFor } from '@lolraft/raft-core';
+import { AbortedError, type StoredState, systemClock } from '@lolraft/raft-core';
 import {
   bootstrapConfiguration,
   classifyStore,
@@ -9,6 +9,7 @@ import {
   planStart,
   type StartFacts,
   type StartPlan,
+  waitFor,
 } from '@lolraft/raft-core/internal';
 import type { ArchiveFinding, BootstrapCheck } from '../archive/bootstrap-check.js';
 import type { Log } from '../log/log.js';

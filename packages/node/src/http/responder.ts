@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Socket } from 'node:net';
 import { type PeerCertificate, TLSSocket } from 'node:tls';
-import { securityOf } from '@lolraft/transport-kit';
+import { securityOf } from '@lolraft/transport-kit/internal';
 import { announcedBytes } from './body.js';
 import { type HttpResponse, HttpError, type HttpRequest, type Route } from './route.js';
 import { Router } from './router.js';

@@ -1,6 +1,6 @@
-import { type Clock, waitFor } from '@lolraft/raft-core';
+import type { Clock } from '@lolraft/raft-core';
 import { byCommand, type ClusterReport, type StatusSource } from '@lolraft/raft-client/internal';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, waitFor } from '@lolraft/raft-core/internal';
 
 /** Milliseconds: between surveys, for which requests wait for a survey, and after which a result is not shown. */
 const INTERVAL = 1_000;

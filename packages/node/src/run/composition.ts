@@ -5,12 +5,11 @@ import type {
   MaybePromise,
   MountedService,
   RaftHost,
-  ResourceHeader,
   SnapshotPart,
   StoredState,
 } from '@lolraft/raft-core';
 import type { AppOverview, StatusSource } from '@lolraft/raft-client/internal';
-import type { LastMigration } from '@lolraft/raft-core/internal';
+import type { LastMigration, ResourceHeader } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import type { Barrier } from '../health/catch-up.js';
 import type { Check } from '../health/check.js';

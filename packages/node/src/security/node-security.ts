@@ -5,13 +5,10 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import {
   type AccessPolicy,
   type ClientTlsOptions,
-  dialTls,
-  narrowPolicy,
   parseAccessFile,
   type ReloadOptions,
   type TlsOptions,
   type TokenRecord,
-  TokenTable,
   WatchedFiles,
 } from '@lolraft/transport-kit';
 import {
@@ -21,6 +18,9 @@ import {
   readPemFile,
   readTextFile,
   signatureSync,
+  dialTls,
+  narrowPolicy,
+  TokenTable,
 } from '@lolraft/transport-kit/internal';
 import { UNUSABLE_FILES } from '@lolraft/raft-client/internal';
 import type { Check } from '../health/check.js';

@@ -1,5 +1,4 @@
-import { isLoopback } from '@lolraft/transport-kit';
-import type { DataPort } from '@lolraft/transport-kit/internal';
+import { type DataPort, isLoopback } from '@lolraft/transport-kit/internal';
 import { listenAddress } from '../http/address.js';
 
 /**

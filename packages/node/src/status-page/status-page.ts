@@ -1,6 +1,6 @@
 import type { StatusSource } from '@lolraft/raft-client/internal';
-import { checkOptionNames, type RaftHost, REQUIRED } from '@lolraft/raft-core';
-import { failedChecks } from '@lolraft/raft-core/internal';
+import type { RaftHost } from '@lolraft/raft-core';
+import { failedChecks, checkOptionNames, REQUIRED } from '@lolraft/raft-core/internal';
 import type { Check } from '../health/check.js';
 import type { Health } from '../health/health.js';
 import type { Route } from '../http/route.js';

@@ -7,14 +7,8 @@ import { Authority } from '@lolraft/raft-testkit/certificates';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import {
-  HttpError,
-  HttpServer,
-  type HttpServerOptions,
-  jsonHttpResponse,
-  listenAddress,
-  type Route,
-} from '../../src/index.js';
+import { HttpError, HttpServer, type HttpServerOptions, jsonHttpResponse, type Route } from '../../src/index.js';
+import { listenAddress } from '../../src/http/address.js';
 
 const echo: Route = {
   method: 'POST',

@@ -1,5 +1,5 @@
-import { AppError, type Member, membersOf } from '@lolraft/raft-core';
-import { eraOf } from '@lolraft/raft-core/internal';
+import { AppError, type Member } from '@lolraft/raft-core';
+import { eraOf, membersOf } from '@lolraft/raft-core/internal';
 import type { InspectedHost, InspectedReplica } from './host-state.js';
 
 export const RECOVERY_REFUSED = 'RECOVERY_REFUSED';

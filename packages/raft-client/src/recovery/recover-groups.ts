@@ -1,14 +1,12 @@
 import {
   DEFAULT_GROUP,
-  findMember,
   InvalidArgumentError,
   type Member,
-  membersOf,
   MethodNotFoundError,
   nodeId,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { eraOf, hostOfReplica } from '@lolraft/raft-core/internal';
+import { eraOf, hostOfReplica, findMember, membersOf } from '@lolraft/raft-core/internal';
 import { isRemoteFailure } from '../calls/remote-failure.js';
 import type { RaftClient } from '../raft-client.js';
 import { findHosts, type HostSearch, INSPECT_TIMEOUT } from './find-hosts.js';

@@ -1,11 +1,9 @@
 import {
-  DEFAULT_GROUP_SETTINGS,
   EntryKind,
   type GroupSettings,
   type InvokeItem,
   type InvokeStreamRequest,
   RaftError,
-  sessionPayload,
   type SessionRequest,
   SessionTable,
   type WriteRequest,
@@ -13,7 +11,6 @@ import {
   type ClientConnection,
   type ClientTransport,
   DEFAULT_GROUP,
-  mayHaveEffect,
   MethodNotFoundError,
   NotLeaderError,
   type NodeId,
@@ -26,6 +23,7 @@ import {
   type StreamRequest,
   UnavailableError,
 } from '@lolraft/raft-core';
+import { DEFAULT_GROUP_SETTINGS, sessionPayload, mayHaveEffect } from '@lolraft/raft-core/internal';
 
 /** How a node handles a request: it responds, fails, or returns a promise that never settles. */
 export type Script = (

@@ -403,26 +403,6 @@ export class ConsensusState {
     this.#starts = new PeerStarts(notes);
   }
 
-  /** @deprecated Always empty. */
-  get met(): ReadonlyMap<NodeId, Seat> {
-    return new Map();
-  }
-
-  /** @deprecated Always empty. */
-  get voters(): ReadonlyMap<NodeId, StoreId> {
-    return STORES.empty;
-  }
-
-  /** @deprecated Always `startedAt`. */
-  get lastPeerAt(): number {
-    return this.startedAt;
-  }
-
-  /** @deprecated Always 0. */
-  get foundingRounds(): number {
-    return 0;
-  }
-
   get configuration(): Configuration {
     return this.configurations.current.configuration;
   }

@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { cutEntries, EntryBatch, EntryKind, StoredEntries } from '../../src/index.js';
+import { EntryBatch, EntryKind } from '../../src/index.js';
+import { cutEntries, StoredEntries } from '../../src/ports/stored-entries.js';
 
 function entries(first: number, count: number, term = 1): Uint8Array {
   const payload = new Uint8Array([1, 2, 3]);

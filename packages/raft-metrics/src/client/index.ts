@@ -20,7 +20,3 @@ export type {
   ValueFamily,
   ValueSeries,
 } from '../family.js';
-
-// For lol's own packages, tools and tests.
-/** @internal */
-export { SampleDecoder } from '../protocol/sample-decoder.js';

@@ -82,6 +82,3 @@ export class OpenTelemetryMetrics implements Disposable {
     this.detach();
   }
 }
-
-/** @internal */
-export { nameOf, unitOf } from './names.js';

@@ -8,9 +8,8 @@ import {
   RaftError,
   type RaftHost,
   systemClock,
-  waitFor,
 } from '@lolraft/raft-core';
-import { errorMessage, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { errorMessage, warnOfUnknownOptions, waitFor } from '@lolraft/raft-core/internal';
 import { CountedMetrics } from '../counted-metrics.js';
 import type { MetricDescription, MetricSource } from '../family.js';
 import { descriptors } from '../protocol/descriptors.js';

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
-import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
+import { checkOptionNames } from '@lolraft/raft-core/internal';
 import { type ProxiedConnection, proxyConnection } from './proxied-connection.js';
 import type { LinkDirection, LinkShape } from './shape.js';
 

@@ -3,12 +3,9 @@ import {
   type CallerOptions,
   type ChangeOptions,
   type CompactionOptions,
-  consensusOptions,
   type ConsensusOptions,
   groupId,
   type BootstrapSettings,
-  hostLimits,
-  isTransfer,
   type HostLimits,
   type ConfigurationChange,
   nodeId,
@@ -48,6 +45,9 @@ import {
   withDefaults,
   forwarded,
   warnOfUnknownOptions,
+  consensusOptions,
+  hostLimits,
+  isTransfer,
 } from '@lolraft/raft-core/internal';
 
 export interface ClusterSettings {

@@ -17,9 +17,3 @@ export { SimRandom } from './kernel/random.js';
 export { Kernel, type Violation } from './kernel/kernel.js';
 export type { SimCall, CallEnd } from './workload/calls.js';
 export type { SimCommand, SimResponse } from './workload/command.js';
-
-// For the playground of the book.
-/** @internal */
-export { decodeCommand, decodeValue, describeCommand, encodeCommand } from './workload/command.js';
-/** @internal */
-export { MAX_REPLAY_BYTES, packReplay, unpackReplay } from './scenarios/packed-replay.js';

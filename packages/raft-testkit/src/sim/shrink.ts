@@ -1,5 +1,4 @@
-import { DEFAULT_CONSENSUS_OPTIONS, DEFAULT_HOST_LIMITS } from '@lolraft/raft-core';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { warnOfUnknownOptions, DEFAULT_CONSENSUS_OPTIONS, DEFAULT_HOST_LIMITS } from '@lolraft/raft-core/internal';
 import { QUIET_NETWORK } from './network/network-settings.js';
 import { runScenario, type RunOptions, type SeedResult } from './run-seed.js';
 import type { FaultWeights, Scenario } from './scenarios/scenario.js';

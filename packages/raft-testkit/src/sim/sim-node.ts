@@ -1,5 +1,4 @@
 import {
-  BUILD_VERSIONS,
   type CompactionOptions,
   type ConsensusOptions,
   type ConsensusState,
@@ -20,7 +19,7 @@ import {
   type RaftGroup,
   type VersionRange,
 } from '@lolraft/raft-core';
-import { numberOfReplica } from '@lolraft/raft-core/internal';
+import { numberOfReplica, BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { GroupChecker, type ImageOf } from './checks/group-checker.js';
 import type { Ledger } from './checks/ledger.js';
 import { OutvotedChecker } from './checks/repair-checker.js';

@@ -4,7 +4,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { DurableSimApp } from '../../src/sim/durable/durable-app.js';
 import { useDurableApps } from '../../src/sim/durable/durable-apps.js';
-import { encodeCommand, SimCluster } from '../../src/sim/index.js';
+import { SimCluster } from '../../src/sim/index.js';
+import { encodeCommand } from '../../src/sim/workload/command.js';
 import { agreed, settled, stateOf, write } from './support.js';
 
 const FILES = { syncMax: 1, syncFailures: 0, kills: 1, fileFaultEvery: Infinity, backupEvery: Infinity };

@@ -1,4 +1,5 @@
-import { findMember, type MemberChange } from '@lolraft/raft-core';
+import type { MemberChange } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { type CallEnd, SimCluster, type SimNode } from '../../src/sim/index.js';
 import { OutsideHost, outsideDisk } from '../../src/sim/outside-host.js';

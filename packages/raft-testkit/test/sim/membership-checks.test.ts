@@ -1,14 +1,13 @@
 import {
   EntryBatch,
   EntryKind,
-  encodeConfiguration,
   nodeId,
   type Configuration,
   type ConsensusMessage,
   type ConsensusState,
   type NodeId,
 } from '@lolraft/raft-core';
-import { replicaId } from '@lolraft/raft-core/internal';
+import { replicaId, encodeConfiguration } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Ledger } from '../../src/sim/checks/ledger.js';

@@ -1,5 +1,5 @@
-import { type Configuration, isJoint, type Member, type MemberOption, membersOf } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE } from '@lolraft/raft-core/internal';
+import type { Configuration, Member, MemberOption } from '@lolraft/raft-core';
+import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, isJoint, membersOf } from '@lolraft/raft-core/internal';
 import type { SimCluster, SimNode, SimRandom } from '../../src/sim/index.js';
 import { bootstrapRecordOf } from '../../src/sim/actors/new-groups.js';
 

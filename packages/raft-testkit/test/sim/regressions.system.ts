@@ -1,4 +1,4 @@
-import { DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core';
+import { DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';

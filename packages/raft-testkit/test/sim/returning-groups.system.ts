@@ -1,5 +1,5 @@
-import { type ConfigurationChange, isJoint, membersOf, type NodeId } from '@lolraft/raft-core';
-import { REPLICA_IDS_SINCE, replicaId } from '@lolraft/raft-core/internal';
+import type { ConfigurationChange, NodeId } from '@lolraft/raft-core';
+import { REPLICA_IDS_SINCE, replicaId, isJoint, membersOf } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { type SimCluster, type SimNode, SimRandom } from '../../src/sim/index.js';

@@ -1,4 +1,5 @@
-import { findMember, type MemberChange } from '@lolraft/raft-core';
+import type { MemberChange } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { SimCluster } from '../../src/sim/sim-cluster.js';

@@ -1,4 +1,5 @@
-import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
+import { WireReader, WireWriter } from '@lolraft/proto-kit';
+import { asReader, scalars } from '@lolraft/proto-kit/internal';
 import type { LeaderHint, NodeId, Outcome } from '@lolraft/raft-core';
 import {
   copyBytes,

@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import type { Failure, Grounds } from '@lolraft/raft-core/client/internal';
 import { bounded } from '../protobuf/check.js';
 import type { proto } from '../protobuf/generated.js';

@@ -1,4 +1,4 @@
-import { plainBytes } from '@lolraft/proto-kit';
+import { plainBytes } from '@lolraft/proto-kit/internal';
 import { ClosedError, ProtocolError } from '@lolraft/raft-core/client/internal';
 import {
   FRAME_HEADER_BYTES,

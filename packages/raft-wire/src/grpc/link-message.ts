@@ -1,4 +1,5 @@
-import { asReader, WireReader, WireWriter, scalars, plainBytes } from '@lolraft/proto-kit';
+import { WireReader, WireWriter } from '@lolraft/proto-kit';
+import { asReader, scalars, plainBytes } from '@lolraft/proto-kit/internal';
 import { ProtocolError } from '@lolraft/raft-core/client/internal';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';

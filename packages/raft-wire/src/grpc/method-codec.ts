@@ -1,4 +1,5 @@
-import { asReader, WireReader, WireWriter } from '@lolraft/proto-kit';
+import { WireReader, WireWriter } from '@lolraft/proto-kit';
+import { asReader } from '@lolraft/proto-kit/internal';
 import type {
   InvokeItem,
   InvokeRequest,
@@ -10,7 +11,7 @@ import type {
   StreamRequest,
 } from '@lolraft/raft-core';
 import { ProtocolError } from '@lolraft/raft-core/client/internal';
-import type protobuf from '@lolraft/proto-kit/protobuf';
+import type protobuf from '@lolraft/proto-kit/protobuf/internal';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';
 import { requestFromProto, requestToProto } from '../service/request-codec.js';

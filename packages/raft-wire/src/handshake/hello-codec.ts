@@ -1,4 +1,5 @@
-import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
+import { WireReader, WireWriter } from '@lolraft/proto-kit';
+import { asReader, scalars } from '@lolraft/proto-kit/internal';
 import { InvalidArgumentError, nodeId, ProtocolError } from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';
 import { MAX_INT32 } from '../protobuf/check.js';

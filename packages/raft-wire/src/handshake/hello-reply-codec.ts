@@ -1,4 +1,5 @@
-import { asReader, WireReader, WireWriter, scalars } from '@lolraft/proto-kit';
+import { WireReader, WireWriter } from '@lolraft/proto-kit';
+import { asReader, scalars } from '@lolraft/proto-kit/internal';
 import { nodeId, ProtocolError } from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';
 import { reasonFromProto, reasonToProto } from '../error/reason-codec.js';

@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import type { LocalIdentity } from '@lolraft/raft-core';
 import { clusterId, nodeId, storeId } from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';

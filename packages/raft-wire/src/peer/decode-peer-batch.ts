@@ -1,4 +1,5 @@
-import { asReader, WireReader, scalars, ownBytes } from '@lolraft/proto-kit';
+import { WireReader } from '@lolraft/proto-kit';
+import { asReader, scalars, ownBytes } from '@lolraft/proto-kit/internal';
 import type {
   SeatInfo,
   AppendReply,

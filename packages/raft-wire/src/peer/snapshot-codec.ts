@@ -1,4 +1,4 @@
-import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit';
+import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit/internal';
 import type { SnapshotOffer, SnapshotReply, SnapshotTag, TransferMessage } from '@lolraft/raft-core';
 import {
   decodeSnapshotRecord,

@@ -1,4 +1,5 @@
-import { asReader, ownBytes, plainBytes, scalars, WireReader, WireWriter } from '@lolraft/proto-kit';
+import { WireReader, WireWriter } from '@lolraft/proto-kit';
+import { asReader, ownBytes, plainBytes, scalars } from '@lolraft/proto-kit/internal';
 import { inRange, MAX_INT32 } from '../protobuf/check.js';
 import { decoding } from '../protobuf/decoding.js';
 import { proto } from '../protobuf/generated.js';

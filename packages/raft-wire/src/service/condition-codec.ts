@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import type { FailedCheck, HostCondition, LastMigration } from '@lolraft/raft-core/internal';
 import { measured } from '../protobuf/check.js';
 import type { proto } from '../protobuf/generated.js';

@@ -1,4 +1,4 @@
-import { type Scalars, scalars } from '@lolraft/proto-kit';
+import { type Scalars, scalars } from '@lolraft/proto-kit/internal';
 import type {
   CatchUpStatus,
   MemberChange,

@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import type { BuildStatus, DiskStatus, NodeStatus, PendingStatus, VersionRange } from '@lolraft/raft-core';
 import { printable } from '../arguments.js';
 import { checkRange } from '../handshake/version-range.js';

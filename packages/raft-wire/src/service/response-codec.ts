@@ -1,4 +1,4 @@
-import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit';
+import { scalars, ownBytes, plainBytes } from '@lolraft/proto-kit/internal';
 import type { ServiceResponse, StreamItem } from '@lolraft/raft-core';
 import { MAX_WINDOW, ProtocolError } from '@lolraft/raft-core/client/internal';
 import { checkInteger } from '../arguments.js';

@@ -1,4 +1,5 @@
-import { asReader, WireReader, WireWriter } from '@lolraft/proto-kit';
+import { WireReader, WireWriter } from '@lolraft/proto-kit';
+import { asReader } from '@lolraft/proto-kit/internal';
 import { type Allocate, allocateNew } from '../allocate.js';
 import { atMost, checkInteger } from '../arguments.js';
 import { errorFromProto, errorToProto } from '../error/error-codec.js';

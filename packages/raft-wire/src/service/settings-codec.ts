@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import type { ChangedSetting, Setting, SettingValue } from '@lolraft/raft-core';
 import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { printable } from '../arguments.js';

@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import type { AppVersions, DivergenceStatus, NodeStatus, PeerStatus, Role, SnapshotStatus } from '@lolraft/raft-core';
 import { clusterId, groupId, ProtocolError, storeId } from '@lolraft/raft-core/client/internal';
 import { bounded, measured, present } from '../protobuf/check.js';

@@ -1,7 +1,8 @@
 import { AppError, ProtocolError, type RaftError } from '@lolraft/raft-core';
 import { readFailure, because } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
-import { decodeError, encodeError, fromWireError, toWireError } from '../../src/index.js';
+import { fromWireError, toWireError } from '../../src/index.js';
+import { decodeError, encodeError } from '../../src/error/error-codec.js';
 
 const sent = (error: RaftError): RaftError => fromWireError(decodeError(encodeError(toWireError(error))));
 

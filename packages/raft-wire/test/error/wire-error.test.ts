@@ -1,8 +1,10 @@
 import * as core from '@lolraft/raft-core';
+import { MAX_APP_DETAILS } from '@lolraft/raft-core/client/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { decodeError, encodeError, fromWireError, toWireError } from '../../src/index.js';
+import { fromWireError, toWireError } from '../../src/index.js';
+import { decodeError, encodeError } from '../../src/error/error-codec.js';
 import { wireError } from '../support/arbitraries.js';
 import { delimited, number } from '../support/hand-made.js';
 
@@ -99,14 +101,14 @@ describe('wire errors', () => {
   it("carry an app's subclass as an AppError, whose constructor rejects unserializable input", () => {
     class SessionGone extends core.AppError {
       constructor() {
-        super('SESSION_GONE', 'gone', { details: new Uint8Array(core.MAX_APP_DETAILS) });
+        super('SESSION_GONE', 'gone', { details: new Uint8Array(MAX_APP_DETAILS) });
       }
     }
     const received = fromWireError(decodeError(encodeError(toWireError(new SessionGone()))));
     expect(received.constructor).to.equal(core.AppError);
     expect(received).to.include({ name: 'AppError', code: 'APP_ERROR', appCode: 'SESSION_GONE' });
     expect(() => new core.AppError('gone', 'lower case')).to.throw(core.InternalError);
-    const details = new Uint8Array(core.MAX_APP_DETAILS + 1);
+    const details = new Uint8Array(MAX_APP_DETAILS + 1);
     expect(() => new core.AppError('GONE', 'too long', { details })).to.throw(core.InternalError);
     const wire = toWireError(new core.AppError('GONE', ''));
     for (const app of [

@@ -2,13 +2,13 @@ import { InvalidArgumentError, ProtocolError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
+import { frameLimits } from '../../src/index.js';
 import {
   FRAME_HEADER_BYTES,
   type FrameHeader,
-  frameLimits,
   readFrameHeader,
   writeFrameHeader,
-} from '../../src/index.js';
+} from '../../src/framing/frame-header.js';
 
 const header: fc.Arbitrary<FrameHeader> = fc
   .record({

@@ -2,16 +2,13 @@ import { ClosedError, InvalidArgumentError, ProtocolError } from '@lolraft/raft-
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
+import { type FrameClass, FrameReader, FrameWriter, type ReceivedMessage } from '../../src/index.js';
 import {
   FRAME_HEADER_BYTES,
-  type FrameClass,
   type FrameHeader,
-  FrameReader,
-  FrameWriter,
   readFrameHeader,
-  type ReceivedMessage,
   writeFrameHeader,
-} from '../../src/index.js';
+} from '../../src/framing/frame-header.js';
 
 /** Bytes that depend on their position and the seed. */
 const message = (size: number, seed = 1): Uint8Array => new Uint8Array(size).map((_, i) => (i * 7 + seed) & 0xff);

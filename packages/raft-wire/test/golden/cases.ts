@@ -1,20 +1,13 @@
 import {
   AppliedResponseEvictedError,
-  decodeSessions,
-  encodeSessions,
   SequenceForgottenError,
   SessionExpiredError,
-  sessionPayload,
   type StoredSession,
   TooManySessionsError,
   AppError,
   AppFailedError,
   type ClusterId,
   type Configuration,
-  decodeConfiguration,
-  decodeSnapshotRecord,
-  encodeConfiguration,
-  encodeSnapshotRecord,
   EntryBatch,
   EntryKind,
   type GroupId,
@@ -26,22 +19,29 @@ import {
   type NodeStatus,
   NotLeaderError,
   OverloadedError,
-  NO_GROUP,
   type PeerMessage,
   QuorumAtRiskError,
   type TaggedRecord,
   type StoreId,
 } from '@lolraft/raft-core';
 import {
+  decodeSessions,
+  encodeSessions,
+  sessionPayload,
+  decodeConfiguration,
+  decodeSnapshotRecord,
+  encodeConfiguration,
+  encodeSnapshotRecord,
+  NO_GROUP,
+} from '@lolraft/raft-core/internal';
+import {
   type ClientMessage,
   decodeClientFrame,
-  decodeError,
   decodeHello,
   decodeHelloReply,
   decodePeerBatch,
   decodeServerFrame,
   encodeClientFrame,
-  encodeError,
   encodeHello,
   encodeHelloReply,
   encodePeerBatch,
@@ -53,6 +53,7 @@ import {
   type ServerMessage,
   toWireError,
 } from '../../src/index.js';
+import { decodeError, encodeError } from '../../src/error/error-codec.js';
 
 /** A value with its encoder and decoder. */
 export interface GoldenCase {

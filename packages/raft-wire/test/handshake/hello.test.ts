@@ -9,17 +9,9 @@ import {
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import {
-  chooseProtocol,
-  decodeHello,
-  decodeHelloReply,
-  encodeHello,
-  encodeHelloReply,
-  type Hello,
-  MAX_HELLO_BYTES,
-  PROTOCOL_MAX,
-  PROTOCOL_MIN,
-} from '../../src/index.js';
+import { decodeHello, decodeHelloReply, encodeHello, encodeHelloReply, type Hello } from '../../src/index.js';
+import { chooseProtocol, PROTOCOL_MAX, PROTOCOL_MIN } from '../../src/handshake/hello.js';
+import { MAX_HELLO_BYTES } from '../../src/framing/frame-limits.js';
 import { hello, helloReply } from '../support/arbitraries.js';
 import { delimited, number } from '../support/hand-made.js';
 

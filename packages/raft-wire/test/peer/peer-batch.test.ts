@@ -12,7 +12,8 @@ import {
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { decodePeerBatch, encodePeerBatch, MAX_BATCH_MESSAGES } from '../../src/index.js';
+import { decodePeerBatch, encodePeerBatch } from '../../src/index.js';
+import { MAX_BATCH_MESSAGES } from '../../src/peer/batch-fields.js';
 import { envelopes } from '../support/arbitraries.js';
 import { delimited, number } from '../support/hand-made.js';
 import { plain } from '../support/plain.js';

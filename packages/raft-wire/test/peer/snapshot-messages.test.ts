@@ -2,10 +2,8 @@ import {
   type Configuration,
   CorruptionError,
   crc32c,
-  encodeSnapshotRecord,
   type GroupId,
   InvalidArgumentError,
-  MAX_CHUNK_BYTES,
   type NodeId,
   type NotUnderstood,
   type PeerMessage,
@@ -15,6 +13,7 @@ import {
   type SnapshotRecord,
   type TaggedRecord,
 } from '@lolraft/raft-core';
+import { encodeSnapshotRecord, MAX_CHUNK_BYTES } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { decodePeerBatch, encodePeerBatch } from '../../src/index.js';

@@ -1,8 +1,6 @@
 import {
   type GroupId,
   InvalidArgumentError,
-  MAX_ADDRESS,
-  MAX_PRIORITY,
   type MemberChange,
   type NodeId,
   ProtocolError,
@@ -10,6 +8,7 @@ import {
   type Setting,
   type SettingValue,
 } from '@lolraft/raft-core';
+import { MAX_ADDRESS, MAX_PRIORITY } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import {

@@ -2,13 +2,8 @@ import { type GroupId, InvalidArgumentError, ProtocolError } from '@lolraft/raft
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import {
-  type CallMessage,
-  type ClientMessage,
-  decodeClientFrame,
-  encodeClientFrame,
-  MAX_SERVICE_MESSAGES,
-} from '../../src/index.js';
+import { type CallMessage, type ClientMessage, decodeClientFrame, encodeClientFrame } from '../../src/index.js';
+import { MAX_SERVICE_MESSAGES } from '../../src/service/limits.js';
 import { clientMessages } from '../support/arbitraries.js';
 import { delimited, number } from '../support/hand-made.js';
 import { plain } from '../support/plain.js';

@@ -2,16 +2,9 @@ import { type NodeId, nodeId, NotLeaderError, type ServiceResponse } from '@lolr
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import {
-  decodeError,
-  decodeMethodResponse,
-  decodeServerFrame,
-  encodeError,
-  encodeMethodResponse,
-  encodeServerFrame,
-  type ServerMessage,
-  toWireError,
-} from '../../src/index.js';
+import { decodeServerFrame, encodeServerFrame, type ServerMessage, toWireError } from '../../src/index.js';
+import { decodeError, encodeError } from '../../src/error/error-codec.js';
+import { decodeMethodResponse, encodeMethodResponse } from '../../src/grpc/method-codec.js';
 import { status } from '../support/arbitraries.js';
 
 const id = 'later.17' as NodeId;

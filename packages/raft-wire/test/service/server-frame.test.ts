@@ -9,7 +9,8 @@ import {
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { decodeServerFrame, encodeServerFrame, MAX_SERVICE_MESSAGES, type ServerMessage } from '../../src/index.js';
+import { decodeServerFrame, encodeServerFrame, type ServerMessage } from '../../src/index.js';
+import { MAX_SERVICE_MESSAGES } from '../../src/service/limits.js';
 import { serverMessages } from '../support/arbitraries.js';
 import { delimited, number } from '../support/hand-made.js';
 import { plain } from '../support/plain.js';

@@ -1,5 +1,4 @@
 import {
-  MAX_WINDOW,
   type ClusterId,
   EntryBatch,
   EntryKind,
@@ -7,14 +6,11 @@ import {
   type InvokeRequest,
   type InvokeStreamRequest,
   type LocalIdentity,
-  MAX_CHUNK_BYTES,
   type NodeId,
   type NodeStatus,
   type PeerEnvelope,
   type GroupMessage,
-  NO_GROUP,
   type PeerStatus,
-  MAX_PRIORITY,
   type MemberChange,
   type MembershipStatus,
   type Proposal,
@@ -27,6 +23,7 @@ import {
   type StoreId,
   type StreamRequest,
 } from '@lolraft/raft-core';
+import { MAX_WINDOW, MAX_CHUNK_BYTES, NO_GROUP, MAX_PRIORITY } from '@lolraft/raft-core/internal';
 import fc from 'fast-check';
 import {
   type ClientMessage,

@@ -8,8 +8,8 @@ import {
   type Outcome,
   RaftError,
   systemClock,
-  waitFor,
 } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { DirectoryClient, type DirectoryClientOptions } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { oneCluster } from '../client/one-cluster.js';

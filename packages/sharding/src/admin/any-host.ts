@@ -1,8 +1,8 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
-import { type Clock, MethodNotFoundError, RaftError, UnavailableError, waitFor } from '@lolraft/raft-core';
+import { type Clock, MethodNotFoundError, RaftError, UnavailableError } from '@lolraft/raft-core';
 import { fetchRoutes, fetchSurvey, type Survey } from '../directory/map-service.js';
 import type { ShardMap } from '../directory/shard-map.js';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { SURVEY_TIMEOUT_MS, waitFor } from '@lolraft/raft-core/client/internal';
 
 /** Milliseconds for a host's survey of all hosts, which includes waiting for dead ones. */
 const ALL_HOSTS_TIMEOUT = 15_000;

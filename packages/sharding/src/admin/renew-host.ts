@@ -1,5 +1,5 @@
-import { type Clock, DeadlineExceededError, InvalidArgumentError, RaftError, waitFor } from '@lolraft/raft-core';
-import { hostOfReplica, onAbort } from '@lolraft/raft-core/internal';
+import { type Clock, DeadlineExceededError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { hostOfReplica, onAbort, waitFor } from '@lolraft/raft-core/internal';
 import { isRemoteFailure } from '@lolraft/raft-client/internal';
 import { policyOf } from '../reconcile/scheduler.js';
 import { reconcileGroup, type ReconcilerClients } from '../reconcile/reconcile-group.js';

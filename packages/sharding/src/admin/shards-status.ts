@@ -1,6 +1,5 @@
 import { failsStatus, type Findings } from '@lolraft/raft-client/internal';
-import { waitFor } from '@lolraft/raft-core';
-import { forwarded } from '@lolraft/raft-core/internal';
+import { forwarded, waitFor } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { addressesOf } from '../client/host-maps.js';
 import { findingsOf } from '../survey/findings.js';

@@ -6,11 +6,10 @@ import {
   type MountedService,
   RaftError,
   type RaftHost,
-  type ResourceHeader,
   type SnapshotSource,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { onAbort, type ResourceHeader } from '@lolraft/raft-core/internal';
 import { decodeFrame, encodeFrame } from '../frame.js';
 import { encodeShardQuery } from '../group/orders.js';
 import type { KeyRange } from '../keys/key-range.js';

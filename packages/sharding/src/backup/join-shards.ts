@@ -1,12 +1,5 @@
-import {
-  copyBytes,
-  encodeResource,
-  InvalidArgumentError,
-  openResource,
-  type RestoreSource,
-  type SnapshotSource,
-} from '@lolraft/raft-core';
-import { RESTORE_LABEL } from '@lolraft/raft-core/internal';
+import { InvalidArgumentError, type RestoreSource, type SnapshotSource } from '@lolraft/raft-core';
+import { RESTORE_LABEL, copyBytes, encodeResource, openResource } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { ImportContext, ShardableApp } from '../group/shardable-app.js';
 import { asGenerator, openShardState, shardSnapshot } from '../group/shard-snapshot.js';

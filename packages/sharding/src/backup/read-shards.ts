@@ -1,13 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import {
-  AppError,
-  openResource,
-  RaftError,
-  type ResourceHeader,
-  type SnapshotPart,
-  UnavailableError,
-} from '@lolraft/raft-core';
-import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { AppError, RaftError, type SnapshotPart, UnavailableError } from '@lolraft/raft-core';
+import { forwarded, warnOfUnknownOptions, openResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
 import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { NOT_HERE } from '../group/not-here.js';

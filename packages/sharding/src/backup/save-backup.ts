@@ -1,5 +1,5 @@
-import { encodeResource, groupId, type ResourceHeader, type SnapshotPart } from '@lolraft/raft-core';
-import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { groupId, type SnapshotPart } from '@lolraft/raft-core';
+import { warnOfUnknownOptions, encodeResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
 import { BACKUP_HEAD, encodeShard } from './backup-format.js';
 import { captureShards } from './capture-shards.js';

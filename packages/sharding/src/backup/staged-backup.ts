@@ -16,13 +16,12 @@ import {
   AppError,
   CorruptionError,
   InvalidArgumentError,
-  openResource,
   RaftError,
   RESTORE_GAP,
   type RestoreSource,
   type SnapshotSource,
 } from '@lolraft/raft-core';
-import { errorMessage, RESTORE_LABEL } from '@lolraft/raft-core/internal';
+import { errorMessage, RESTORE_LABEL, openResource } from '@lolraft/raft-core/internal';
 import type { StagedShard } from '../group/orders.js';
 import { openShardState, stagedSnapshot } from '../group/shard-snapshot.js';
 import { ALL_KEYS, commonRange, type Key } from '../keys/key-range.js';

@@ -9,11 +9,16 @@ import {
   groupId,
   GroupNotFoundError,
   RaftError,
-  unwrapResponse,
   systemClock,
-  waitFor,
 } from '@lolraft/raft-core';
-import { backoff, onAbort, forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import {
+  backoff,
+  onAbort,
+  forwarded,
+  warnOfUnknownOptions,
+  unwrapResponse,
+  waitFor,
+} from '@lolraft/raft-core/internal';
 import { type ShardMap, type ShardRange, shardsOf, shardsWith } from '../directory/shard-map.js';
 import { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 import { type Key, type KeyRange, type Keys, rangesOf } from '../keys/key-range.js';

@@ -13,8 +13,8 @@ import {
   ShardReplica,
   Workers,
 } from '@lolraft/app/internal';
-import { type AppHost, checkOptionNames, type StoredSnapshot } from '@lolraft/raft-core';
-import { onAbort, readLog } from '@lolraft/raft-core/internal';
+import type { AppHost, StoredSnapshot } from '@lolraft/raft-core';
+import { onAbort, readLog, checkOptionNames } from '@lolraft/raft-core/internal';
 import type { HoldEffects, JoinableApp } from '../backup/app-hooks.js';
 import { notHere } from '../group/shard-app.js';
 import type { ShardableApp } from '../group/shardable-app.js';

@@ -1,12 +1,7 @@
 import type { Background, DeclaredApp } from '@lolraft/app';
 import { type LocalReport, versionOfSnapshot } from '@lolraft/app/internal';
-import {
-  type ClientTransport,
-  openResource,
-  type RaftHost,
-  type RestoreSource,
-  type SnapshotPart,
-} from '@lolraft/raft-core';
+import type { ClientTransport, RaftHost, RestoreSource, SnapshotPart } from '@lolraft/raft-core';
+import { openResource } from '@lolraft/raft-core/internal';
 import { BackupReader } from '../backup/backup-format.js';
 import { joinShards } from '../backup/join-shards.js';
 import { type ReadShardsOptions, SHARD_TIMEOUT } from '../backup/read-shards.js';

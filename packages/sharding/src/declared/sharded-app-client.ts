@@ -25,8 +25,8 @@ import {
   type Watches,
   WatchStreams,
 } from '@lolraft/app/internal';
-import { AppError, unwrapResponse } from '@lolraft/raft-core';
-import { forwarded, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { AppError } from '@lolraft/raft-core';
+import { forwarded, warnOfUnknownOptions, unwrapResponse } from '@lolraft/raft-core/internal';
 import { ShardAdmin } from '../admin/shard-admin.js';
 import {
   type ShardCallOptions,

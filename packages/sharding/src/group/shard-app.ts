@@ -6,7 +6,6 @@ import {
   type AppliedCommand,
   type DurableState,
   type ValidationInfo,
-  encodeError,
   InvalidArgumentError,
   type RaftApp,
   requireClusterVersion,
@@ -15,7 +14,7 @@ import {
   type Steps,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { wrapApp, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { wrapApp, warnOfUnknownOptions, encodeError } from '@lolraft/raft-core/internal';
 import type { StagedBackup } from '../backup/staged-backup.js';
 import { beginsFrame, encodeFrame } from '../frame.js';
 import { ALL_KEYS, describeRange, type Key, type Keys, rangesOf } from '../keys/key-range.js';

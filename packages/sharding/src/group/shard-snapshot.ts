@@ -1,5 +1,5 @@
-import { CorruptionError, copyBytes, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
-import { ChunkReader } from '@lolraft/raft-core/internal';
+import { CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
+import { ChunkReader, copyBytes } from '@lolraft/raft-core/internal';
 import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
 import type { Key } from '../keys/key-range.js';
 import type { StoredOwnership } from './range-ownership.js';

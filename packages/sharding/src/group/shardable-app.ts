@@ -1,13 +1,12 @@
 import {
   type AppCodec,
   AppError,
-  checkAppMethods,
   type CommandContext,
   type RaftApp,
   type TypedApp,
   typedApp,
 } from '@lolraft/raft-core';
-import { TYPED_APP_RULES, wrapApp, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { TYPED_APP_RULES, wrapApp, warnOfUnknownOptions, checkAppMethods } from '@lolraft/raft-core/internal';
 import { isKeys, notKeys } from '../keys/check-keys.js';
 import type { Key, KeyRange, Keys } from '../keys/key-range.js';
 import { applyError } from './apply-errors.js';

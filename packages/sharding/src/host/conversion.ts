@@ -10,7 +10,6 @@ import {
   RaftError,
   type RaftHost,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
 import { DIRECTORY } from '../directory/directory-app.js';
 import { fetchMap } from '../directory/map-service.js';
@@ -18,7 +17,7 @@ import { isLaterGroup } from '../directory/shard-map.js';
 import { decodeShardResponse, encodeShardQuery, type MoveStatus } from '../group/orders.js';
 import { HostNote } from './host-note.js';
 import { createReplica, hasShardedGroups } from './initial-groups.js';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { SURVEY_TIMEOUT_MS, waitFor } from '@lolraft/raft-core/client/internal';
 
 export interface ConversionOptions {
   readonly host: RaftHost;

@@ -1,5 +1,5 @@
-import { type RaftHost, membersOf } from '@lolraft/raft-core';
-import { REPLICA_IDS_SINCE, replicaId, tryRaise, versionedGroup } from '@lolraft/raft-core/internal';
+import type { RaftHost } from '@lolraft/raft-core';
+import { REPLICA_IDS_SINCE, replicaId, tryRaise, versionedGroup, membersOf } from '@lolraft/raft-core/internal';
 import { groupOf, type ShardMap } from '../directory/shard-map.js';
 
 /** In milliseconds. A failed attempt is retried after the next read of the map. */

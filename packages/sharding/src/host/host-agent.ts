@@ -1,15 +1,21 @@
 import {
   type Clock,
   type Configuration,
-  drawHex128,
   groupId,
   type MaybePromise,
   RaftError,
   type RaftGroup,
   type RaftHost,
-  waitFor,
 } from '@lolraft/raft-core';
-import { isRevocation, tryRaise, versionedGroup, type VersionWish, withDefaults } from '@lolraft/raft-core/internal';
+import {
+  isRevocation,
+  tryRaise,
+  versionedGroup,
+  type VersionWish,
+  withDefaults,
+  drawHex128,
+  waitFor,
+} from '@lolraft/raft-core/internal';
 import { OtherMapError } from '../client/errors.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';

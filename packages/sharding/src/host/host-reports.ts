@@ -1,4 +1,5 @@
-import { type Clock, ClosedError, groupId, GroupNotFoundError, type RaftHost, waitFor } from '@lolraft/raft-core';
+import { type Clock, ClosedError, groupId, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';

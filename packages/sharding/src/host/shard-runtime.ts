@@ -7,10 +7,9 @@ import {
   type RaftHost,
   systemClock,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
 import { type ClusterReport, problemLine, type StatusSource } from '@lolraft/raft-client/internal';
-import { because, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { because, warnOfUnknownOptions, waitFor } from '@lolraft/raft-core/internal';
 import type { AppWithHooks } from '../backup/app-hooks.js';
 import { captureService } from '../backup/capture-service.js';
 import { joinShards } from '../backup/join-shards.js';

@@ -1,4 +1,5 @@
-import { type Clock, waitFor } from '@lolraft/raft-core';
+import type { Clock } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import type { ShardMap } from '../directory/shard-map.js';
 import type { ServiceHealth } from '../survey/health.js';
 import { type ShardMetrics, shardMetrics } from './shard-metrics.js';

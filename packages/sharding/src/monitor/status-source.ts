@@ -1,5 +1,5 @@
-import { sizeText } from '@lolraft/raft-core/internal';
-import { checkOptionNames, InvalidArgumentError } from '@lolraft/raft-core';
+import { sizeText, checkOptionNames } from '@lolraft/raft-core/internal';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import {
   isBeginning,
   phaseOf,

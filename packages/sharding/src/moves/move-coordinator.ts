@@ -1,5 +1,5 @@
-import { type Clock, UnavailableError, waitFor } from '@lolraft/raft-core';
-import { withDefaults, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { type Clock, UnavailableError } from '@lolraft/raft-core';
+import { withDefaults, warnOfUnknownOptions, waitFor } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';

@@ -1,5 +1,5 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
-import { type Clock, groupId, RaftError, type RaftHost, waitFor } from '@lolraft/raft-core';
+import { type Clock, groupId, RaftError, type RaftHost } from '@lolraft/raft-core';
 import { onAbort, replicaId } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import { DIRECTORY } from '../directory/directory-app.js';
@@ -8,7 +8,7 @@ import type { Warn } from '../group/warnings.js';
 import type { HostNote } from '../host/host-note.js';
 import type { HostAgent } from '../host/host-agent.js';
 import { callRecovery } from './recovery-service.js';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { SURVEY_TIMEOUT_MS, waitFor } from '@lolraft/raft-core/client/internal';
 
 /** Intervals between two requests while the directory confirms the map: 10 s by default. */
 const ROTATION_INTERVALS = 20;

@@ -1,5 +1,5 @@
-import { type Configuration, membersOf } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';
+import type { Configuration } from '@lolraft/raft-core';
+import { hostOfReplica, numberOfReplica, membersOf } from '@lolraft/raft-core/internal';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { groupOf, hostsOf, type ShardGroup, type ShardMap } from '../directory/shard-map.js';
 import { encodeOrder, RECOVERY_SINCE } from '../group/orders.js';

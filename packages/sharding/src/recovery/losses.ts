@@ -6,8 +6,8 @@ import {
   type Survivor,
   undeclared,
 } from '@lolraft/raft-client/internal';
-import { AppError, membersOf, type NodeId, nodeId } from '@lolraft/raft-core';
-import { hostOfReplica, isBootstrapRecord, replicaId } from '@lolraft/raft-core/internal';
+import { AppError, type NodeId, nodeId } from '@lolraft/raft-core';
+import { hostOfReplica, isBootstrapRecord, replicaId, membersOf } from '@lolraft/raft-core/internal';
 import { REFUSED } from '../directory/change-map.js';
 import { DIRECTORY } from '../directory/directory-app.js';
 import {

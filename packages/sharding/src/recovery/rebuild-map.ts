@@ -1,5 +1,5 @@
-import { membersOf, type NodeId } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';
+import type { NodeId } from '@lolraft/raft-core';
+import { hostOfReplica, numberOfReplica, membersOf } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
 import {
   groupOf,

@@ -15,9 +15,8 @@ import {
   nodeId,
   systemClock,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica, onAbort, replicaId } from '@lolraft/raft-core/internal';
+import { hostOfReplica, numberOfReplica, onAbort, replicaId, waitFor } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';

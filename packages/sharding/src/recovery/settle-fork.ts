@@ -1,5 +1,5 @@
-import { type Clock, type Configuration, groupId, type Member, type RaftHost, waitFor } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { type Clock, type Configuration, groupId, type Member, type RaftHost } from '@lolraft/raft-core';
+import { hostOfReplica, waitFor } from '@lolraft/raft-core/internal';
 import type { DirectoryClient, DirectoryClientOptions } from '../client/directory-client.js';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { MoveStatus } from '../group/orders.js';

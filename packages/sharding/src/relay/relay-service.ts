@@ -1,8 +1,6 @@
 import {
-  ACCESS_ROLES,
   type AccessRole,
   type DuplexMethod,
-  grants,
   MethodNotFoundError,
   PermissionDeniedError,
   AbortedError,
@@ -10,14 +8,13 @@ import {
   type ClientConnection,
   type ClientTransport,
   InvalidArgumentError,
-  isStreamRequest,
   type MethodContext,
   type MountedService,
   OverloadedError,
   type StreamItem,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { onAbort, Semaphore } from '@lolraft/raft-core/internal';
+import { onAbort, Semaphore, ACCESS_ROLES, grants, isStreamRequest } from '@lolraft/raft-core/internal';
 import type { ShardMap } from '../directory/shard-map.js';
 import { decodeRequest, encodeItem, encodeResponse, RELAY_SERVICE, type RelayedRequest } from './messages.js';
 

@@ -4,9 +4,8 @@ import {
   type Clock,
   systemClock,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
-import { type ClientDialOptions, linkSignal, SLOW_DIAL_MS } from '@lolraft/raft-core/client/internal';
+import { type ClientDialOptions, linkSignal, SLOW_DIAL_MS, waitFor } from '@lolraft/raft-core/client/internal';
 import { RelayedConnection } from './relayed-connection.js';
 
 export interface RelayTransportOptions {

@@ -1,4 +1,5 @@
-import { type AccessRole, roleOf, type ServiceDescription } from '@lolraft/raft-core';
+import type { AccessRole, ServiceDescription } from '@lolraft/raft-core';
+import { roleOf } from '@lolraft/raft-core/internal';
 import { DIRECTORY } from '../directory/directory-app.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { RelayedRequest } from './messages.js';

@@ -1,4 +1,5 @@
-import { type Clock, type RaftHost, waitFor } from '@lolraft/raft-core';
+import type { Clock, RaftHost } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { isRefusedBlank } from '@lolraft/raft-client/internal';
 import type { ShardApp } from '../group/shard-app.js';
 import { type HostQuota, type HostReport, type ReplicaReport, replicaReport, type ReplicaProblem } from './reports.js';

@@ -1,4 +1,5 @@
-import { type Clock, waitFor } from '@lolraft/raft-core';
+import type { Clock } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { MAX_BOUNDARY } from '../directory/limits.js';
 import { measureKeys } from '../group/measure-keys.js';
 import type { ShardApp } from '../group/shard-app.js';

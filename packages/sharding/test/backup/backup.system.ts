@@ -1,11 +1,5 @@
-import {
-  encodeResource,
-  groupId,
-  openResource,
-  type RaftError,
-  type RestoreSource,
-  systemClock,
-} from '@lolraft/raft-core';
+import { groupId, type RaftError, type RestoreSource, systemClock } from '@lolraft/raft-core';
+import { encodeResource, openResource } from '@lolraft/raft-core/internal';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from '@lolraft/tool-process-kit';
@@ -18,12 +12,12 @@ import { openShardState } from '../../src/group/shard-snapshot.js';
 import {
   type KeyRange,
   type ShardableApp,
-  saveBackup,
   ShardAdmin,
   type ShardClient,
   type ShardHostOptions,
   type ShardMap,
 } from '../../src/index.js';
+import { saveBackup } from '../../src/backup/save-backup.js';
 import { sharded1, version2 } from '../declared/support/bank.js';
 import { DeclaredService } from '../declared/support/service.js';
 import { mapApp, mapCodec } from '../support/map-app.js';

@@ -2,7 +2,8 @@ import type { DurableState, RestoreSource, SnapshotSource } from '@lolraft/raft-
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { hostShardedApp } from '../../src/declared/index.js';
-import { ShardAdmin, type ShardMap, saveBackup } from '../../src/index.js';
+import { ShardAdmin, type ShardMap } from '../../src/index.js';
+import { saveBackup } from '../../src/backup/save-backup.js';
 import { rejection, sharded1 } from '../declared/support/bank.js';
 import { LARGE_KEYS, largeValue, saveLargeBackup, stalledApp } from '../support/large-backup.js';
 import { type MapApp, mapApp, mapCodec } from '../support/map-app.js';

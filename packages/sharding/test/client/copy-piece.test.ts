@@ -2,7 +2,10 @@ import { EntryTooLargeError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { copyPiece } from '../../src/client/copy-piece.js';
-import { ALL_KEYS, encodeOrder, type GroupOrders, RangeOwnership, type Order, ShardApp } from '../../src/index.js';
+import { RangeOwnership, type Order, ShardApp } from '../../src/index.js';
+import { ALL_KEYS } from '../../src/keys/key-range.js';
+import { encodeOrder } from '../../src/group/orders.js';
+import type { GroupOrders } from '../../src/client/group-orders.js';
 import { Hosts } from '../support/hosts.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
 

@@ -12,7 +12,8 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { MovedHosts } from '../../src/client/moved-hosts.js';
 import { EMPTY_MAP } from '../../src/directory/shard-map.js';
-import { ShardClient, SharedConnections } from '../../src/index.js';
+import { ShardClient } from '../../src/index.js';
+import { SharedConnections } from '../../src/client/shared-connections.js';
 import { mapCodec } from '../support/map-app.js';
 import { MapService } from '../support/service.js';
 

@@ -8,7 +8,8 @@ import {
   ShardReplica,
   Workers,
 } from '@lolraft/app/internal';
-import { type AppHost, ClusterVersionError, type RaftApp, unwrapResponse, systemClock } from '@lolraft/raft-core';
+import { type AppHost, ClusterVersionError, type RaftApp, systemClock } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import {
@@ -18,7 +19,8 @@ import {
   type ShardedAppClient,
   type ShardKeys,
 } from '../../src/declared/index.js';
-import { ALL_KEYS, holdsKey, type KeyRange } from '../../src/index.js';
+import type { KeyRange } from '../../src/index.js';
+import { ALL_KEYS, holdsKey } from '../../src/keys/key-range.js';
 import { bank1, rejection, sharded1, version2 } from './support/bank.js';
 
 /** One replica without Raft: each write is prepared and applied at once. */

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { defineApp, effect, Table } from '@lolraft/app';
-import { type Clock, systemClock, waitFor } from '@lolraft/raft-core';
+import { type Clock, systemClock } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { shardApp, type ShardedAppClient } from '../../src/declared/index.js';

@@ -2,7 +2,8 @@ import { AppError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { BUSY } from '../../src/directory/change-map.js';
-import { changeMap, EMPTY_MAP, isRetired, type MapChange, type ShardMap, shardsOf } from '../../src/index.js';
+import { changeMap, type MapChange, type ShardMap } from '../../src/index.js';
+import { EMPTY_MAP, isRetired, shardsOf } from '../../src/directory/shard-map.js';
 
 const hostList = ['h1', 'h2', 'h3', 'h4'].map((id) => ({ id, address: `mem:${id}` }));
 

@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs';
 import { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { changeMap, directoryApp, directoryCodec, EMPTY_MAP, type MapChange, type ShardMap } from '../../src/index.js';
+import { changeMap, directoryApp, type MapChange, type ShardMap } from '../../src/index.js';
+import { directoryCodec } from '../../src/directory/directory-app.js';
+import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 
 /**
  * The commands of a cluster version, and the map after them. Commit 9881a79 computed that of version 1. Each later

@@ -1,14 +1,8 @@
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import {
-  ALL_KEYS,
-  RangeOwnership,
-  type KeyRange,
-  type Order,
-  type Position,
-  watchCoverageOf,
-} from '../../src/index.js';
+import { RangeOwnership, type KeyRange, type Order, type Position, watchCoverageOf } from '../../src/index.js';
+import { ALL_KEYS } from '../../src/keys/key-range.js';
 
 /** A group whose app only counts and records its changes. */
 class Group {

@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { ALL_KEYS, RangeOwnership, type Order, rangeOf } from '../../src/index.js';
+import { RangeOwnership, type Order } from '../../src/index.js';
+import { ALL_KEYS, rangeOf } from '../../src/keys/key-range.js';
 import { mapApp, mapCodec, type MapApp } from '../support/map-app.js';
 
 /** A group without a log: its app, and what it serves. */

@@ -2,21 +2,15 @@ import {
   AppError,
   type AppliedCommand,
   ProtocolError,
-  unwrapResponse,
   type SnapshotSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import {
-  decodeShardResponse,
-  encodeOrder,
-  encodeShardQuery,
-  NOT_HERE,
-  type ShardableApp,
-  ShardApp,
-  type MoveStatus,
-} from '../../src/index.js';
+import { type ShardableApp, ShardApp, type MoveStatus } from '../../src/index.js';
+import { decodeShardResponse, encodeOrder, encodeShardQuery } from '../../src/group/orders.js';
+import { NOT_HERE } from '../../src/group/not-here.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
 
 const put = (key: string, value = key): Uint8Array => mapCodec.command.encode({ op: 'put', key, value });

@@ -1,4 +1,5 @@
-import { BUILD_VERSIONS, type RaftGroup, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
+import type { RaftGroup, RaftHost, RestoreSource } from '@lolraft/raft-core';
+import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { ShardMap } from '../../src/index.js';

@@ -3,7 +3,9 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { HostNote } from '../../src/host/host-note.js';
 import { LocalReplicas } from '../../src/host/local-replicas.js';
-import { ALL_KEYS, EMPTY_MAP, type KeyRange, type ShardMap } from '../../src/index.js';
+import type { KeyRange, ShardMap } from '../../src/index.js';
+import { ALL_KEYS } from '../../src/keys/key-range.js';
+import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 import { mapApp } from '../support/map-app.js';
 
 const STORE = 'a'.repeat(32);

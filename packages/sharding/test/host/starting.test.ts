@@ -1,4 +1,5 @@
-import { groupId, type RaftError, waitFor } from '@lolraft/raft-core';
+import { groupId, type RaftError } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardClient } from '../../src/index.js';

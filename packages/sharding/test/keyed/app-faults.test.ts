@@ -3,7 +3,8 @@ import { MemoryNetwork } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { ShardRuntime, ALL_KEYS, type KeyedApp, keyedApp, KeyedClient, partedApp, ShardHost } from '../../src/index.js';
+import { ShardRuntime, type KeyedApp, keyedApp, KeyedClient, partedApp, ShardHost } from '../../src/index.js';
+import { ALL_KEYS } from '../../src/keys/key-range.js';
 import { keyedCodec } from '../../src/legacy/keyed/keyed-app.js';
 import { MapService } from '../support/service.js';
 

@@ -2,7 +2,8 @@ import type { AppliedCommand, StoredSnapshot } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { ALL_KEYS, type KeyedApp, keyedApp, KeyedClient, type KeyRange } from '../../src/index.js';
+import { type KeyedApp, keyedApp, KeyedClient, type KeyRange } from '../../src/index.js';
+import { ALL_KEYS } from '../../src/keys/key-range.js';
 import { keyedCodec } from '../../src/legacy/keyed/keyed-app.js';
 import { MapService } from '../support/service.js';
 

@@ -1,7 +1,8 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { commonRange, holdsKey, keyAfter, type KeyRange, keyOfBytes, rangeOf } from '../../src/index.js';
+import { type KeyRange, keyOfBytes } from '../../src/index.js';
+import { commonRange, holdsKey, keyAfter, rangeOf } from '../../src/keys/key-range.js';
 import { KeySet } from '../../src/keys/key-set.js';
 
 const KEYS = Array.from('abcdefgh');

@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { EMPTY_MAP, type ServiceHealth, type ShardGroup, type ShardMap, type ShardMetrics } from '../../src/index.js';
+import type { ServiceHealth, ShardGroup, ShardMap, ShardMetrics } from '../../src/index.js';
+import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 import { shardMetrics } from '../../src/monitor/shard-metrics.js';
 import { settledGroups } from '../../src/monitor/shard-monitor.js';
 import { Hosts } from '../support/hosts.js';

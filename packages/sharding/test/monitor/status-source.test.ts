@@ -1,7 +1,8 @@
 import { type ClusterReport, failsStatus, mayFail, type StatusSource } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { EMPTY_MAP, type ShardMap } from '../../src/index.js';
+import type { ShardMap } from '../../src/index.js';
+import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 import { StalledTransfers } from '../../src/survey/stalled-transfers.js';
 import { shardStatusSource, type ShardStatusOptions } from '../../src/monitor/status-source.js';
 import { NO_HOSTS_KNOWN } from '../../src/monitor/status-without-map.js';

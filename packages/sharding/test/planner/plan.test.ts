@@ -1,7 +1,8 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { EMPTY_MAP, placeNew, plan, planLeaders, type ShardMap } from '../../src/index.js';
+import { placeNew, plan, planLeaders, type ShardMap } from '../../src/index.js';
+import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 
 interface Wish {
   readonly hosts: readonly { readonly zone: string | undefined; readonly isLeaving: boolean }[];

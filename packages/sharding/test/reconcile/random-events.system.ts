@@ -1,4 +1,5 @@
-import { membersOf, RaftError, type RaftHost } from '@lolraft/raft-core';
+import { RaftError, type RaftHost } from '@lolraft/raft-core';
+import { membersOf } from '@lolraft/raft-core/internal';
 import { SimRandom } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

@@ -1,7 +1,8 @@
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { DEFAULT_POLICY, type MapChange, type ShardMap } from '../../src/index.js';
+import type { MapChange, ShardMap } from '../../src/index.js';
+import { DEFAULT_POLICY } from '../../src/directory/policy.js';
 import { conditionsOf } from '../../src/planner/conditions.js';
 import { obstaclesOf, placeNewWith, planAhead, planWith } from '../../src/planner/plan.js';
 import { GIVE_UP_AFTER, Scheduler } from '../../src/reconcile/scheduler.js';

@@ -4,7 +4,9 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { STALE } from '../../src/directory/change-map.js';
 import { checkChange } from '../../src/directory/check-change.js';
-import { directoryApp, directoryCodec, EMPTY_MAP, type ShardGroup, type ShardMap } from '../../src/index.js';
+import { directoryApp, type ShardGroup, type ShardMap } from '../../src/index.js';
+import { directoryCodec } from '../../src/directory/directory-app.js';
+import { EMPTY_MAP } from '../../src/directory/shard-map.js';
 import { amendMap } from '../../src/recovery/amend-map.js';
 import { refusalOf, started, THREE } from '../support/recovery.js';
 

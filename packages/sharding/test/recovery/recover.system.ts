@@ -1,14 +1,11 @@
 import { RaftClient } from '@lolraft/raft-client';
-import {
-  type ClientTransport,
-  InvalidArgumentError,
-  type RaftGroup,
-  RESTORE_TERM_GAP,
-  UnavailableError,
-} from '@lolraft/raft-core';
+import { type ClientTransport, InvalidArgumentError, type RaftGroup, UnavailableError } from '@lolraft/raft-core';
+import { RESTORE_TERM_GAP } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { DirectoryClient, EMPTY_MAP, encodeOrder, ShardAdmin } from '../../src/index.js';
+import { DirectoryClient, ShardAdmin } from '../../src/index.js';
+import { EMPTY_MAP } from '../../src/directory/shard-map.js';
+import { encodeOrder } from '../../src/group/orders.js';
 import { assignRanges } from '../../src/recovery/assign-ranges.js';
 import type { Hosts } from '../support/hosts.js';
 import { refusalOf, started, THREE, untilExcluded } from '../support/recovery.js';

@@ -1,8 +1,9 @@
 import { RaftClient } from '@lolraft/raft-client';
-import { unwrapResponse, UnavailableError } from '@lolraft/raft-core';
+import { UnavailableError } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { NOT_HERE } from '../../src/index.js';
+import { NOT_HERE } from '../../src/group/not-here.js';
 import type { Hosts } from '../support/hosts.js';
 import { mapCodec } from '../support/map-app.js';
 import { refusalOf, started, THREE } from '../support/recovery.js';

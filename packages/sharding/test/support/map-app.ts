@@ -1,5 +1,6 @@
 import { jsonCodec, type StoredSnapshot } from '@lolraft/raft-core';
-import { holdsKey, type KeyRange, partedApp, type ShardableApp } from '../../src/index.js';
+import { type KeyRange, partedApp, type ShardableApp } from '../../src/index.js';
+import { holdsKey } from '../../src/keys/key-range.js';
 
 export type MapCommand =
   | { readonly op: 'put'; readonly key: string; readonly value: string | null }

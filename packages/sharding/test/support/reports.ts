@@ -1,7 +1,7 @@
 import type { MemberStatus } from '@lolraft/raft-core';
 import { replicaId } from '@lolraft/raft-core/internal';
-import { replicaNumberOf } from '../../src/directory/shard-map.js';
-import { changeMap, EMPTY_MAP, type MapChange, type ShardMap, type ShardPolicy } from '../../src/index.js';
+import { replicaNumberOf, EMPTY_MAP } from '../../src/directory/shard-map.js';
+import { changeMap, type MapChange, type ShardMap, type ShardPolicy } from '../../src/index.js';
 import type { GroupState, HostReport, ReplicaReport } from '../../src/survey/reports.js';
 import { ServiceView } from '../../src/survey/service-view.js';
 

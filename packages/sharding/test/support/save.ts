@@ -1,5 +1,6 @@
 import type { RestoreSource } from '@lolraft/raft-core';
-import { saveBackup, type ShardClient } from '../../src/index.js';
+import type { ShardClient } from '../../src/index.js';
+import { saveBackup } from '../../src/backup/save-backup.js';
 
 /** Takes a backup of all shards. @param meanwhile runs after its first part. */
 export async function save(client: ShardClient, meanwhile?: () => Promise<unknown>): Promise<RestoreSource> {

@@ -1,5 +1,6 @@
 import { open, type FileHandle } from 'node:fs/promises';
-import { crc32c, invariant, StorageFormatError, type GroupId, type HardState, type StoreId } from '@lolraft/raft-core';
+import { crc32c, StorageFormatError, type GroupId, type HardState, type StoreId } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import { damage, mixed } from '@lolraft/storage-kit/internal';
 import type { LogPosition } from '../log/group-log.js';
 import { countOpening, encodeOpenings, HEADER_PAGES, OPEN_COUNT_OFFSET, PAGE_BYTES } from './openings.js';

@@ -1,4 +1,4 @@
-import { invariant } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 
 /** One stored block of entries. The first index follows from the block before it. */
 export interface Block {

@@ -1,10 +1,5 @@
-import {
-  copyBytes,
-  decodeConfiguration,
-  encodeConfiguration,
-  RaftError,
-  type SnapshotRecord,
-} from '@lolraft/raft-core';
+import { RaftError, type SnapshotRecord } from '@lolraft/raft-core';
+import { copyBytes, decodeConfiguration, encodeConfiguration } from '@lolraft/raft-core/internal';
 import { ByteReader, ByteWriter } from '@lolraft/storage-kit';
 import { damage } from '@lolraft/storage-kit/internal';
 import { seal, unseal } from './sealed.js';

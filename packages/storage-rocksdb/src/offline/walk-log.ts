@@ -1,4 +1,5 @@
-import { cutEntries, type InspectedEntry, StoredEntries } from '@lolraft/raft-core';
+import type { InspectedEntry } from '@lolraft/raft-core';
+import { cutEntries, StoredEntries } from '@lolraft/raft-core/internal';
 import { damage } from '@lolraft/storage-kit/internal';
 import type { KeyValue } from '../native/database.js';
 import type { GroupRecord } from '../log/group-record.js';

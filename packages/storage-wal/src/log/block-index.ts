@@ -1,4 +1,5 @@
-import { InternalError, invariant } from '@lolraft/raft-core';
+import { InternalError } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import type { SegmentUsage } from './segment-usage.js';
 
 /** A byte range of a segment that covers one or more complete records. */

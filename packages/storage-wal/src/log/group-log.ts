@@ -1,18 +1,15 @@
 import {
   checkTermOrder,
-  copyBytes,
   CorruptionError,
-  decodeSnapshotRecord,
-  encodeSnapshotRecord,
   type GroupId,
   type GroupWrite,
   type HardState,
-  invariant,
   InvalidArgumentError,
   planGroupWrite,
   type SnapshotRecord,
   type StoredGroup,
 } from '@lolraft/raft-core';
+import { copyBytes, decodeSnapshotRecord, encodeSnapshotRecord, invariant } from '@lolraft/raft-core/internal';
 import { BlockIndex, type Extent } from './block-index.js';
 import { packRuns } from './entry-runs.js';
 import type { GroupChange } from './group-change.js';

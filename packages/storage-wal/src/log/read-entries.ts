@@ -1,10 +1,5 @@
-import {
-  CorruptionError,
-  ENTRY_HEADER_BYTES,
-  EntryBatch,
-  type GroupId,
-  InvalidArgumentError,
-} from '@lolraft/raft-core';
+import { CorruptionError, EntryBatch, type GroupId, InvalidArgumentError } from '@lolraft/raft-core';
+import { ENTRY_HEADER_BYTES } from '@lolraft/raft-core/internal';
 import type { Extent } from './block-index.js';
 import type { GroupLog } from './group-log.js';
 import { HEADER_BYTES, isBodyValid, readHeader } from './record.js';

@@ -1,6 +1,7 @@
 import { open } from 'node:fs/promises';
 import { setImmediate } from 'node:timers/promises';
-import { type EntryBatch, invariant } from '@lolraft/raft-core';
+import type { EntryBatch } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import { isDiskFull } from '@lolraft/storage-kit';
 import { syncDirectory } from '@lolraft/storage-kit/internal';
 import type { Failure } from '../failure.js';

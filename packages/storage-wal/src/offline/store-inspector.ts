@@ -1,17 +1,15 @@
 import { open } from 'node:fs/promises';
 import {
-  copyBytes,
-  cutEntries,
   DamagedDirectoryError,
   type GroupId,
   type InspectedEntry,
   type InspectedGroup,
   StorageFormatError,
-  StoredEntries,
   type StoreId,
   type StoreIdentity,
   type StoreInspection,
 } from '@lolraft/raft-core';
+import { copyBytes, cutEntries, StoredEntries } from '@lolraft/raft-core/internal';
 import { damage, type IdentityFile } from '@lolraft/storage-kit/internal';
 import type { DirectoryLock } from '../files/directory-lock.js';
 import { MarkFile } from '../files/mark-file.js';

@@ -1,12 +1,5 @@
-import {
-  cutEntries,
-  ENTRY_HEADER_BYTES,
-  type GroupId,
-  type InspectedEntry,
-  RaftError,
-  StorageFormatError,
-  StoredEntries,
-} from '@lolraft/raft-core';
+import { type GroupId, type InspectedEntry, RaftError, StorageFormatError } from '@lolraft/raft-core';
+import { cutEntries, ENTRY_HEADER_BYTES, StoredEntries } from '@lolraft/raft-core/internal';
 import { PREAMBLE_BYTES, type SegmentFolder } from '../files/segment-folder.js';
 import type { Extent } from '../log/block-index.js';
 import type { EntryRun, GroupChange } from '../log/group-change.js';

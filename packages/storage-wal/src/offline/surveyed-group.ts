@@ -1,10 +1,5 @@
-import {
-  decodeSnapshotRecord,
-  type GroupId,
-  type HardState,
-  type InspectedGroup,
-  type SnapshotRecord,
-} from '@lolraft/raft-core';
+import type { GroupId, HardState, InspectedGroup, SnapshotRecord } from '@lolraft/raft-core';
+import { decodeSnapshotRecord } from '@lolraft/raft-core/internal';
 import type { Extent } from '../log/block-index.js';
 import type { EntryRun, GroupChange, LogBounds } from '../log/group-change.js';
 import { Terms } from '../log/terms.js';

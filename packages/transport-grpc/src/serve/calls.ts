@@ -2,13 +2,15 @@ import type { sendUnaryData, ServerDuplexStream, ServerUnaryCall, ServerWritable
 import {
   DeadlineExceededError,
   AbortedError,
-  isStreamRequest,
   OverloadedError,
   ProtocolError,
   type RaftError,
   type StreamItem,
 } from '@lolraft/raft-core';
-import { creditFor, type CallMessage } from '@lolraft/raft-wire';
+import { isStreamRequest } from '@lolraft/raft-core/internal';
+import type { CallMessage } from '@lolraft/raft-wire';
+import { creditFor } from '@lolraft/raft-wire/internal';
+import type { ListenerContext, ServiceHandlers } from '@lolraft/transport-kit';
 import {
   costOf,
   describeFault,
@@ -19,10 +21,8 @@ import {
   ServedStream,
   toCallerError,
   tooLarge,
-  type ListenerContext,
-  type ServiceHandlers,
   type StreamSink,
-} from '@lolraft/transport-kit';
+} from '@lolraft/transport-kit/internal';
 import { asUint8Array, type MethodCodec } from '../methods.js';
 import { failureOf } from '../status.js';
 import { callOf, type AnyCall } from './caller.js';

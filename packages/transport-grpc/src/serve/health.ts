@@ -12,7 +12,7 @@ import {
   type GroupId,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import { ServedCall } from '@lolraft/transport-kit';
+import { ServedCall } from '@lolraft/transport-kit/internal';
 import { RAFT } from '../methods.js';
 import { callOf } from './caller.js';
 

@@ -1,6 +1,6 @@
-import { IdleDetector, type KeepAliveOptions } from '@lolraft/transport-kit';
+import type { KeepAliveOptions } from '@lolraft/transport-kit';
 import type { Socket } from 'node:net';
-import { MIN_BYTES_PER_MS } from '@lolraft/transport-kit/internal';
+import { MIN_BYTES_PER_MS, IdleDetector } from '@lolraft/transport-kit/internal';
 
 /** About the most that the buffers of TCP hold. */
 const MAX_BYTES_AHEAD = 4 * 1024 * 1024;

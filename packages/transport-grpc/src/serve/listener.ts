@@ -11,10 +11,7 @@ import { InvalidArgumentError, UnavailableError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import {
   Admission,
-  reloadServer,
   remoteOf,
-  securityOf,
-  serverTls,
   type Admitted,
   CloseCode,
   type CarrierListener,
@@ -24,7 +21,7 @@ import {
   type TlsOptions,
   type ConnectionGuard,
 } from '@lolraft/transport-kit';
-import { Renewals, listenFailure } from '@lolraft/transport-kit/internal';
+import { Renewals, listenFailure, reloadServer, securityOf, serverTls } from '@lolraft/transport-kit/internal';
 import { once } from 'node:events';
 import type { Http2Session, Http2Stream } from 'node:http2';
 import { createServer, type AddressInfo, type Server as SocketServer, type Socket } from 'node:net';

@@ -1,5 +1,4 @@
 import {
-  DEFAULT_FRAME_LIMITS,
   decodeHelloReply as decodeReply,
   FrameReader,
   FrameWriter,
@@ -7,6 +6,7 @@ import {
   type FrameType,
   type HelloReply,
 } from '@lolraft/raft-wire';
+import { DEFAULT_FRAME_LIMITS } from '@lolraft/raft-wire/internal';
 
 export { encodeHello, encodePeerBatch } from '@lolraft/raft-wire';
 

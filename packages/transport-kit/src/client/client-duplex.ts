@@ -6,7 +6,8 @@ import {
   InvalidArgumentError,
   ProtocolError,
 } from '@lolraft/raft-core/client/internal';
-import { creditFor, STREAM_WINDOW, type ClientMessage, type ServerMessage } from '@lolraft/raft-wire';
+import type { ClientMessage, ServerMessage } from '@lolraft/raft-wire';
+import { creditFor, STREAM_WINDOW } from '@lolraft/raft-wire/internal';
 import { ClientCall } from './client-call.js';
 import { Inbox } from '../streams/inbox.js';
 import { Pump } from '../streams/pump.js';

@@ -8,9 +8,8 @@ import {
   type FrameType,
   FrameWriter,
   type Hello,
-  PROTOCOL_MAX,
-  PROTOCOL_MIN,
 } from '@lolraft/raft-wire';
+import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire/internal';
 import { UnaryCall } from './client-call.js';
 
 export const HELLO: Hello = { type: 'client', protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX };

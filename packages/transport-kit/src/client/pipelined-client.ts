@@ -24,7 +24,8 @@ import {
   settleEnd,
   UnavailableError,
 } from '@lolraft/raft-core/client/internal';
-import { decodeServerFrame, writeClientFrame, type ClientMessage, type FrameType } from '@lolraft/raft-wire';
+import { decodeServerFrame, type ClientMessage, type FrameType } from '@lolraft/raft-wire';
+import { writeClientFrame } from '@lolraft/raft-wire/internal';
 import { BATCH_LIMITS, encodeBatches } from '../connection/batching.js';
 import { CallTable } from '../call-table.js';
 import { rejectSoon, UnaryCall, type ClientCall } from './client-call.js';

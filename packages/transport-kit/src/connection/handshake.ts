@@ -1,13 +1,7 @@
 import type { LocalIdentity, NodeId, PeerIdentity } from '@lolraft/raft-core';
 import { NO_CLUSTER, because, type Failure, groundsOf } from '@lolraft/raft-core/internal';
-import {
-  chooseProtocol,
-  type Hello,
-  type HelloRefused,
-  type PeerAccepted,
-  type PeerHello,
-  type RefusalReason,
-} from '@lolraft/raft-wire';
+import type { Hello, HelloRefused, PeerAccepted, PeerHello, RefusalReason } from '@lolraft/raft-wire';
+import { chooseProtocol } from '@lolraft/raft-wire/internal';
 
 export function refusal(reason: RefusalReason, why: string | Failure): HelloRefused {
   const failure = asFailure(why);

@@ -9,7 +9,8 @@ import {
   readFailure,
   type RefusalDetails,
 } from '@lolraft/raft-core/internal';
-import { PROTOCOL_MAX, PROTOCOL_MIN, type HelloReply, type PeerHello, type RefusalReason } from '@lolraft/raft-wire';
+import type { HelloReply, PeerHello, RefusalReason } from '@lolraft/raft-wire';
+import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire/internal';
 import { Backoff } from '../connection/backoff.js';
 import { CloseCode } from '../connection/close-codes.js';
 import type { Connection } from '../connection/connection.js';

@@ -1,6 +1,5 @@
 import {
   classOf,
-  membersOf,
   type MessageClass,
   type PeerEnvelope,
   type ReceivedEnvelope,
@@ -8,7 +7,9 @@ import {
   type PeerMessage,
   type PeerTraffic,
 } from '@lolraft/raft-core';
-import { decodePeerBatch, writePeerBatch, type FrameType } from '@lolraft/raft-wire';
+import { membersOf } from '@lolraft/raft-core/internal';
+import { decodePeerBatch, type FrameType } from '@lolraft/raft-wire';
+import { writePeerBatch } from '@lolraft/raft-wire/internal';
 import { BATCH_LIMITS, encodeBatches } from '../connection/batching.js';
 import type { CloseCode } from '../connection/close-codes.js';
 import type { Connection, ConnectionOwner } from '../connection/connection.js';

@@ -1,4 +1,5 @@
-import { ACCESS_ROLES, InvalidArgumentError, type AccessRole } from '@lolraft/raft-core';
+import { InvalidArgumentError, type AccessRole } from '@lolraft/raft-core';
+import { ACCESS_ROLES } from '@lolraft/raft-core/internal';
 import { warnOnce } from '@lolraft/raft-core/client/internal';
 import { checkPolicy, checkRole, type AccessPolicy, type CertificateRule } from './access-policy.js';
 import type { TokenRecord } from './token.js';

@@ -1,12 +1,7 @@
 import {
-  responderOf,
-  callHandler,
-  grants,
   InternalError,
-  isForwardable,
   OverloadedError,
   PermissionDeniedError,
-  roleOf,
   UnauthenticatedError,
   UnavailableError,
   type AccessRole,
@@ -16,7 +11,7 @@ import {
   type ServiceDescription,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import type { Failure } from '@lolraft/raft-core/internal';
+import { type Failure, responderOf, callHandler, grants, isForwardable, roleOf } from '@lolraft/raft-core/internal';
 import { duplexResponses } from '../server/served-duplex.js';
 import { Authenticator, type Caller, type ConnectionCredentials } from './authenticator.js';
 import { checkPolicy, type AccessPolicy } from './access-policy.js';

@@ -1,8 +1,5 @@
 import {
   AbortedError,
-  responderOf,
-  type CallResponder,
-  copyBytes,
   DeadlineExceededError,
   OverloadedError,
   type Outcome,
@@ -10,7 +7,6 @@ import {
   type QueryRequest,
   type RaftError,
   UnavailableError,
-  isStreamRequest,
   type InvokeDuplexRequest,
   type ServiceRequest,
   type ServiceResponse,
@@ -18,18 +14,16 @@ import {
   type StreamRequest,
   type WriteRequest,
 } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { errorMessage, responderOf, type CallResponder, copyBytes, isStreamRequest } from '@lolraft/raft-core/internal';
 import {
-  creditFor,
   decodeClientFrame,
   encodeServerFrame,
-  STREAM_WINDOW,
-  writeServerFrame,
   type CallMessage,
   type ClientMessage,
   type FrameType,
   type ServerMessage,
 } from '@lolraft/raft-wire';
+import { creditFor, STREAM_WINDOW, writeServerFrame } from '@lolraft/raft-wire/internal';
 import { PendingResponse, ResponseQueue } from './pending-response.js';
 import { BATCH_LIMITS, encodeBatches } from '../connection/batching.js';
 import { type ClientMemory, HeldBytes } from './client-memory.js';

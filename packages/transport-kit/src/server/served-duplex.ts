@@ -6,7 +6,8 @@ import {
   type StreamItem,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import { creditFor, STREAM_WINDOW, type CallMessage } from '@lolraft/raft-wire';
+import type { CallMessage } from '@lolraft/raft-wire';
+import { creditFor, STREAM_WINDOW } from '@lolraft/raft-wire/internal';
 import type { Inbox } from '../streams/inbox.js';
 import { ServedStream, type StreamSink } from './served-stream.js';
 

@@ -1,11 +1,5 @@
-import {
-  InternalError,
-  mayHaveEffect,
-  OverloadedError,
-  RaftError,
-  UnavailableError,
-  type ServiceResponse,
-} from '@lolraft/raft-core';
+import { InternalError, OverloadedError, RaftError, UnavailableError, type ServiceResponse } from '@lolraft/raft-core';
+import { mayHaveEffect } from '@lolraft/raft-core/internal';
 import type { ServedCall } from './served-call.js';
 
 /**

@@ -2,7 +2,9 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
-import { addressOf, Admission, RefusalLog } from '../../src/index.js';
+import { Admission } from '../../src/index.js';
+import { addressOf } from '../../src/server/admission.js';
+import { RefusalLog } from '../../src/security/refusal-log.js';
 
 let port = 1;
 function socket(remoteAddress: string): Socket & { end(): void } {

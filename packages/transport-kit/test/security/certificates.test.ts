@@ -3,17 +3,10 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Socket } from 'node:net';
 import { type PeerCertificate, TLSSocket } from 'node:tls';
-import { securityOf } from '../../src/security/tls.js';
-import {
-  type ChannelSecurity,
-  DEFAULT_NODE_NAME,
-  isOutOfDate,
-  namesOf,
-  NodeName,
-  nodeNameOf,
-  peerProblem,
-  type TlsOptions,
-} from '../../src/index.js';
+import { securityOf, nodeNameOf, peerProblem } from '../../src/security/tls.js';
+import { type ChannelSecurity, NodeName, type TlsOptions } from '../../src/index.js';
+import { DEFAULT_NODE_NAME } from '../../src/security/node-name.js';
+import { isOutOfDate, namesOf } from '../../src/security/certificate-names.js';
 
 const CLUSTER = 'c'.repeat(32) as ClusterId;
 const n1 = 'n1' as NodeId;

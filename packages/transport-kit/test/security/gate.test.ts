@@ -7,20 +7,20 @@ import {
   type RaftError,
   type ServiceRequest,
 } from '@lolraft/raft-core';
-import { SERVICE_METHODS } from '@lolraft/raft-wire';
+import { SERVICE_METHODS } from '@lolraft/raft-wire/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import type { PeerCertificate } from 'node:tls';
 import {
   createToken,
-  DEFAULT_NODE_NAME,
   Gate,
-  guarded,
   NodeName,
   ConnectionGuard,
   type AccessPolicy,
   type ChannelSecurity,
 } from '../../src/index.js';
+import { DEFAULT_NODE_NAME } from '../../src/security/node-name.js';
+import { guarded } from '../../src/security/gate.js';
 
 const NODES = new NodeName(DEFAULT_NODE_NAME, 'c'.repeat(32) as ClusterId);
 const DAY = 86_400_000;

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { isLoopback } from '../../src/index.js';
+import { isLoopback } from '../../src/security/loopback.js';
 import { checkPorts, type DataPort, hostOf, InsecurePortError, portAccess } from '../../src/internal.js';
 
 describe('isLoopback', () => {

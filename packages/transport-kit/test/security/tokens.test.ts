@@ -1,6 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { createToken, formatToken, narrowPolicy, parseAccessFile, TokenTable } from '../../src/index.js';
+import { createToken, formatToken, parseAccessFile } from '../../src/index.js';
+import { narrowPolicy } from '../../src/security/access-file.js';
+import { TokenTable } from '../../src/security/token.js';
 
 const SECRET = /[A-Za-z0-9_-]{43}/;
 

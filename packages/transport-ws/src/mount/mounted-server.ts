@@ -1,4 +1,5 @@
-import { type ListenerContext, securityOf, type TlsOptions } from '@lolraft/transport-kit';
+import type { ListenerContext, TlsOptions } from '@lolraft/transport-kit';
+import { securityOf } from '@lolraft/transport-kit/internal';
 import type { IncomingMessage } from 'node:http';
 import type { Server, Socket } from 'node:net';
 import type { UpgradeEvents, UpgradeSource } from '../upgrade-source.js';

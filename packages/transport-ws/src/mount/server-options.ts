@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { formatAddress, type FrameTransportOptions, isEveryInterface, type TlsOptions } from '@lolraft/transport-kit';
-import { certificatesIn } from '@lolraft/transport-kit/internal';
+import type { FrameTransportOptions, TlsOptions } from '@lolraft/transport-kit';
+import { certificatesIn, formatAddress, isEveryInterface } from '@lolraft/transport-kit/internal';
 import { Server } from 'node:http';
 import { Server as TlsServer } from 'node:https';
 

@@ -2,7 +2,8 @@
 import { buffer } from 'node:stream/consumers';
 import { MemorySnapshots } from '@lolraft/memory-kit';
 import { listBackups } from '@lolraft/node/internal';
-import { type Archive, systemClock, waitFor } from '@lolraft/raft-core';
+import { type Archive, systemClock } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';

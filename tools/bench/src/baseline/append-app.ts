@@ -1,7 +1,8 @@
 import { appendFileSync, createReadStream, fdatasync, ftruncateSync, openSync, writevSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { decodeCommand, decodeQuery, encodeResponse, type KeyValue } from '@lolraft/kvs-client';
+import type { KeyValue } from '@lolraft/kvs-client';
+import { decodeCommand, decodeQuery, encodeResponse } from '@lolraft/kvs-client/internal';
 import type { RaftApp } from '@lolraft/raft-core';
 
 const PUT_RESPONSE = encodeResponse({ revision: 1, result: { type: 'put', prevKv: undefined } });

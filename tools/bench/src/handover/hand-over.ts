@@ -1,5 +1,5 @@
 import { setTimeout as pause } from 'node:timers/promises';
-import { encodeCommand } from '@lolraft/kvs-client';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { type ClientConnection, DEFAULT_GROUP, RaftError } from '@lolraft/raft-core';
 import { WsClientTransport } from '@lolraft/transport-ws';

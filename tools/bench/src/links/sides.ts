@@ -1,4 +1,5 @@
-import { decodeResponse, encodeQuery, getKey } from '@lolraft/kvs-client';
+import { getKey } from '@lolraft/kvs-client';
+import { decodeResponse, encodeQuery } from '@lolraft/kvs-client/internal';
 import {
   type ClientTransport,
   DeadlineExceededError,

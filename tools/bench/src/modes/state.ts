@@ -1,7 +1,8 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { KvsApp } from '@lolraft/kvs';
-import { type Command, encodeCommand, encodeQuery, type Query } from '@lolraft/kvs-client';
+import type { Command, Query } from '@lolraft/kvs-client';
+import { encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
 import type { BenchOptions } from '../options.js';
 import { significant } from '../report/table.js';
 import { print, printTable } from './output.js';

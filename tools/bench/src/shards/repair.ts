@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { hostsOf } from '@lolraft/sharding';
+import { hostsOf } from '@lolraft/sharding/internal';
 import type { BenchOptions } from '../options.js';
 import { isFullyReplicated, type ShardedStore } from './sharded-store.js';
 

@@ -1,4 +1,5 @@
-import { decodeResponse, encodeQuery, getKey, type KeyValue, type RangeRequest } from '@lolraft/kvs-client';
+import { getKey, type KeyValue, type RangeRequest } from '@lolraft/kvs-client';
+import { decodeResponse, encodeQuery } from '@lolraft/kvs-client/internal';
 import {
   type ClientConnection,
   type ClientTransport,

@@ -1,7 +1,7 @@
 import { cp, lstat } from 'node:fs/promises';
 import { existingFormat } from '@lolraft/data-directory';
-import { ENTRY_HEADER_BYTES, EntryKind, RaftError } from '@lolraft/raft-core';
-import { decodeCheck } from '@lolraft/raft-core/internal';
+import { EntryKind, RaftError } from '@lolraft/raft-core';
+import { decodeCheck, ENTRY_HEADER_BYTES } from '@lolraft/raft-core/internal';
 import { makeDataFolder } from '@lolraft/tool-process-kit';
 
 /** A report of the comparison of replicas. */

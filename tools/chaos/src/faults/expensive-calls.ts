@@ -1,12 +1,5 @@
-import {
-  type Command,
-  deleteKeys,
-  encodeCommand,
-  encodeQuery,
-  getRange,
-  putKey,
-  type Query,
-} from '@lolraft/kvs-client';
+import { type Command, deleteKeys, getRange, putKey, type Query } from '@lolraft/kvs-client';
+import { encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
 import { type ClientConnection, groupId, RaftError } from '@lolraft/raft-core';
 import type { ChaosCluster } from '../cluster/chaos-cluster.js';
 import { keyIn, type ShardLocation, rangeIn } from '../cluster/shard-location.js';

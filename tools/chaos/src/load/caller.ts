@@ -1,4 +1,5 @@
-import { decodeResponse, encodeCommand, type Expectation, type KeyValue, KvsClient, putKey } from '@lolraft/kvs-client';
+import { type Expectation, type KeyValue, KvsClient, putKey } from '@lolraft/kvs-client';
+import { decodeResponse, encodeCommand } from '@lolraft/kvs-client/internal';
 import { RaftError, type ReadLevel } from '@lolraft/raft-core';
 import type { MapInput, MapOutput } from '@lolraft/raft-testkit';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,5 @@
-import { commonRange, describeRange, type KeyRange, sameRange, type ShardMap, shardsOf } from '@lolraft/sharding';
+import type { KeyRange, ShardMap } from '@lolraft/sharding';
+import { commonRange, describeRange, sameRange, shardsOf } from '@lolraft/sharding/internal';
 
 /** The key ranges that a group reported as its own. */
 export interface OwnershipReport {

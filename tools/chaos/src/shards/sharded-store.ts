@@ -1,4 +1,5 @@
-import { GroupClients, GroupOrders, ShardAdmin, type ShardMap, shardsOf } from '@lolraft/sharding';
+import { GroupClients, ShardAdmin, type ShardMap } from '@lolraft/sharding';
+import { GroupOrders, shardsOf } from '@lolraft/sharding/internal';
 import { RaftError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,7 +1,8 @@
 import { copyFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { DeclaredClient } from '@lolraft/app';
-import { connect as connectKvs, decodeResponse, encodeCommand } from '@lolraft/kvs-client';
+import { connect as connectKvs } from '@lolraft/kvs-client';
+import { decodeResponse, encodeCommand } from '@lolraft/kvs-client/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import {
   type Command,

@@ -1,4 +1,5 @@
-import { DEFAULT_GROUP, findMember, nodeId, type RaftGroup, RaftHost } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, nodeId, type RaftGroup, RaftHost } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import { Authority, type Certificate } from '@lolraft/raft-testkit/certificates';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { freePorts, until } from '@lolraft/tool-process-kit';

@@ -10,7 +10,8 @@ import {
   isMessage,
   type Replica,
 } from '@lolraft/app/internal';
-import { AppError, type AppliedCommand, unwrapResponse } from '@lolraft/raft-core';
+import { AppError, type AppliedCommand } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { SimRandom } from '@lolraft/raft-testkit';
 import { Violation, type World } from '../world/world.js';
 import type { Call, Migration, Model, Program } from './program.js';

@@ -1,17 +1,8 @@
 // Requests to create a cluster race each other, while the waiting members crash. One state must come to be served.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import {
-  BLANK_CONFIGURATION,
-  type ClientConnection,
-  clusterId,
-  DEFAULT_GROUP,
-  encodeResource,
-  nodeId,
-  type RaftApp,
-  RaftError,
-} from '@lolraft/raft-core';
-import { requestInit, requestRestore } from '@lolraft/raft-core/internal';
+import { type ClientConnection, clusterId, DEFAULT_GROUP, nodeId, type RaftApp, RaftError } from '@lolraft/raft-core';
+import { requestInit, requestRestore, BLANK_CONFIGURATION, encodeResource } from '@lolraft/raft-core/internal';
 import type { NodeApp } from '@lolraft/cli/serve';
 import { WsClientTransport } from '../world/adapters.js';
 import { Cluster } from '../world/cluster.js';

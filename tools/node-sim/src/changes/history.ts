@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { decodeMessage, decodeResult, type Entry, isMessage, type Replica, textOf } from '@lolraft/app/internal';
-import { AppError, type AppliedCommand, unwrapResponse } from '@lolraft/raft-core';
+import { AppError, type AppliedCommand } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { Violation, type World } from '../world/world.js';
 import { type Row, TOKENS } from './app.js';
 

@@ -1,4 +1,5 @@
-import { encodeMessage, LOCK_SERVICE, type LockMethod, proto, sessionBytes } from '@lolraft/lock-client';
+import { encodeMessage, proto } from '@lolraft/lock-client';
+import { LOCK_SERVICE, type LockMethod, sessionBytes } from '@lolraft/lock-client/internal';
 import { type ClientConnection, type ClientTransport, RaftError, UnavailableError } from '@lolraft/raft-core';
 import type { OpenSession, SessionId } from '@lolraft/lock';
 import { WsClientTransport } from '../world/adapters.js';

@@ -1,4 +1,5 @@
-import { decodeMessage, LOCK_SERVICE, proto, sessionHex } from '@lolraft/lock-client';
+import { decodeMessage, proto } from '@lolraft/lock-client';
+import { LOCK_SERVICE, sessionHex } from '@lolraft/lock-client/internal';
 import type {
   CallOptions,
   ClientConnection,

@@ -3,7 +3,6 @@ import type { Lock } from '@lolraft/lock-client';
 import {
   type AppliedCommand,
   type CallContext,
-  CLUSTER_VERSION_MAX,
   type Clock,
   DEFAULT_GROUP,
   type MountedService,
@@ -14,19 +13,10 @@ import {
   systemClock,
   type WriteOptions,
 } from '@lolraft/raft-core';
+import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import type { SimRandom } from '@lolraft/raft-testkit';
-import {
-  decodeCommand,
-  decodeResult,
-  encodeQuery,
-  LOCK,
-  LockApp,
-  type LockEvent,
-  LockFeed,
-  type LockGroup,
-  LockService,
-  type SessionId,
-} from '@lolraft/lock';
+import { LOCK, LockApp, type LockEvent, LockFeed, type LockGroup, LockService, type SessionId } from '@lolraft/lock';
+import { decodeCommand, decodeResult, encodeQuery } from '@lolraft/lock/internal';
 import { Cluster, type NodeSettings, type RunningNode } from '../world/cluster.js';
 import { serveApp } from '../world/launch.js';
 import type { Machine } from '../world/machine.js';

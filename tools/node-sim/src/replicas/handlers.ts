@@ -1,5 +1,5 @@
 import { type Background, type DeclaredApp, type EffectRun, type PermanentError, RetryAfterError } from '@lolraft/app';
-import { waitFor } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import type { SimRandom } from '@lolraft/raft-testkit';
 import { type Input, bookingOf, type Change, ORDERED } from './app.js';
 import type { Clocks, ClocksDeps } from './clocks.js';

@@ -1,7 +1,8 @@
 import { type DeclaredApp, DeclaredClient } from '@lolraft/app';
 import { decodeResult } from '@lolraft/app/internal';
 import { RaftClient } from '@lolraft/raft-client';
-import { type Clock, nodeId, waitFor } from '@lolraft/raft-core';
+import { type Clock, nodeId } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import type { SimRandom } from '@lolraft/raft-testkit';
 import { WsClientTransport } from '../world/adapters.js';
 import { attempt, Violation, type World } from '../world/world.js';

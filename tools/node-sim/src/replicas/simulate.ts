@@ -1,4 +1,4 @@
-import { waitFor } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { ACTIONS, flipBit, heal, restart, retryRejected } from './actions.js';
 import { ELECTION_TIMEOUT, hasStopped, type Node, rowsOf, statusOf } from './cluster.js';
 import { Violation, type World } from '../world/world.js';

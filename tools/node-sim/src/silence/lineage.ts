@@ -1,4 +1,4 @@
-import { membersOf } from '@lolraft/raft-core';
+import { membersOf } from '@lolraft/raft-core/internal';
 import type { Cluster } from '../world/cluster.js';
 
 /** Milliseconds between two checks. A store is a member for much longer before it can win an election. */

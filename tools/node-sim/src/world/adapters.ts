@@ -9,9 +9,8 @@ import {
   type SnapshotStore,
   type TransportHandlers,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
-import type { ThreadCaller } from '@lolraft/raft-core/internal';
+import { type ThreadCaller, waitFor } from '@lolraft/raft-core/internal';
 import { ServingTransport, SimClientConnection, SimStorage } from '@lolraft/raft-testkit/internal';
 import { current, processAs } from '../runtime/current.js';
 import type { Process } from '../runtime/process.js';

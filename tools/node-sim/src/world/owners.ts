@@ -1,4 +1,5 @@
-import { commonRange, describeRange, type KeyRange, type ShardApp } from '@lolraft/sharding';
+import type { KeyRange, ShardApp } from '@lolraft/sharding';
+import { commonRange, describeRange } from '@lolraft/sharding/internal';
 
 interface Seen {
   index: number;

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { type Clock, RaftError, waitFor } from '@lolraft/raft-core';
+import { type Clock, RaftError } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { Kernel, type SimRandom } from '@lolraft/raft-testkit';
 import type { ServingTransport } from '@lolraft/raft-testkit/internal';
 import { runtime } from '../runtime/current.js';

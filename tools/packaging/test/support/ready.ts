@@ -1,4 +1,4 @@
-import { probeHealth } from '@lolraft/node';
+import { probeHealth } from '@lolraft/node/internal';
 
 /** Resolves when the node at `url` is ready. @throws if that takes more than a minute. */
 export async function isReady(url: string): Promise<void> {

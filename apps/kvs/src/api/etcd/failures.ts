@@ -1,5 +1,6 @@
 import { GrpcStatus } from '../grpc/status.js';
-import { asKvsError, KvsError, type KvsErrorCode } from '@lolraft/kvs-client';
+import { KvsError, type KvsErrorCode } from '@lolraft/kvs-client';
+import { asKvsError } from '@lolraft/kvs-client/internal';
 import { type ErrorCode, NotLeaderError, RaftError } from '@lolraft/raft-core';
 import { DamagedValueError, isResponseLost } from '../../machine/values/salvage.js';
 import { EtcdError, etcdError, type EtcdErrorName } from './errors.js';

@@ -1,5 +1,6 @@
 import type { PeerCertificate } from 'node:tls';
-import { decodeWith, encodeMessage, type MessageType } from '@lolraft/proto-kit';
+import { encodeMessage, type MessageType } from '@lolraft/proto-kit';
+import { decodeWith } from '@lolraft/proto-kit/internal';
 import type { GrpcCaller, GrpcMethod, GrpcStreamMethod } from '../grpc/contract.js';
 import { GrpcError } from '../grpc/status.js';
 import { GrpcServer } from '../grpc/server.js';

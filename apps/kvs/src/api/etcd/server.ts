@@ -1,9 +1,10 @@
 import { REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
-import { type AppSecurity, connectionLimits } from '@lolraft/cli/serve';
+import type { AppSecurity } from '@lolraft/cli/serve';
+import { connectionLimits } from '@lolraft/cli/serve/internal';
 import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
 import { HttpServer, type HttpTls } from '@lolraft/node';
-import { namesOf, nodeNameOf, type TlsOptions } from '@lolraft/transport-kit';
-import { certificatesIn } from '@lolraft/transport-kit/internal';
+import type { TlsOptions } from '@lolraft/transport-kit';
+import { certificatesIn, namesOf, nodeNameOf } from '@lolraft/transport-kit/internal';
 import type { GrpcServer } from '../grpc/server.js';
 import type { NodeMemory } from '../node-memory.js';
 import type { Lessor } from '../../service/local-store.js';

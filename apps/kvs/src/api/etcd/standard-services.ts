@@ -1,4 +1,4 @@
-import { decodeWith } from '@lolraft/proto-kit';
+import { decodeWith } from '@lolraft/proto-kit/internal';
 import type { GrpcStreamHandler, GrpcStreamMethod } from '../grpc/contract.js';
 import { LibraryServices } from './library-services.js';
 

@@ -1,4 +1,5 @@
-import { decodeQuery, encodeQuery, type RangeRequest } from '@lolraft/kvs-client';
+import type { RangeRequest } from '@lolraft/kvs-client';
+import { decodeQuery, encodeQuery } from '@lolraft/kvs-client/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
 /** Encodes the request for the next page as a URL-safe cursor. */

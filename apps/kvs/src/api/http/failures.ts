@@ -1,4 +1,5 @@
-import { asKvsError, CrossShardError, KvsError, type KvsErrorCode, StaleTokenError } from '@lolraft/kvs-client';
+import { CrossShardError, KvsError, type KvsErrorCode, StaleTokenError } from '@lolraft/kvs-client';
+import { asKvsError } from '@lolraft/kvs-client/internal';
 import type { FailureBody } from '@lolraft/node';
 import { isResponseLost } from '../../machine/values/salvage.js';
 

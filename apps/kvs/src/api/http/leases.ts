@@ -1,4 +1,4 @@
-import { milliseconds } from '@lolraft/cli';
+import { milliseconds } from '@lolraft/cli/internal';
 import { KvsError, PAGE_KEYS } from '@lolraft/kvs-client';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type HttpResponse, json } from '@lolraft/node';

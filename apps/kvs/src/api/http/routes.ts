@@ -8,9 +8,9 @@ import {
   type OperationResult,
   putKey,
   type RangeRequest,
-  rangeOf,
   REQUEST_OVERHEAD_BYTES,
 } from '@lolraft/kvs-client';
+import { rangeOf } from '@lolraft/kvs-client/internal';
 import { type AccessRole, DEFAULT_GROUP, InvalidArgumentError, type ReadLevel } from '@lolraft/raft-core';
 import {
   handleAppCall,
@@ -18,9 +18,9 @@ import {
   type HttpResponse,
   type HttpRequest,
   json,
-  refuseAppCall,
   type Route,
 } from '@lolraft/node';
+import { refuseAppCall } from '@lolraft/node/internal';
 import type { NodeMemory } from '../node-memory.js';
 import { keysOf } from '../json/keys.js';
 import { checkJsonLimits } from '../json/scan.js';

@@ -1,9 +1,4 @@
 import {
-  asOfNow,
-  countKeys,
-  decodeNamedLeases,
-  encodeLeaseTimes,
-  encodeTtls,
   getKey,
   type KeyValue,
   type KvsClient,
@@ -11,9 +6,16 @@ import {
   PAGE_BYTES,
   PAGE_KEYS,
   type RangeRequest,
+} from '@lolraft/kvs-client';
+import {
+  asOfNow,
+  countKeys,
+  decodeNamedLeases,
+  encodeLeaseTimes,
+  encodeTtls,
   type ReadPage,
   readPage,
-} from '@lolraft/kvs-client';
+} from '@lolraft/kvs-client/internal';
 import {
   AppError,
   DEFAULT_GROUP,
@@ -24,7 +26,7 @@ import {
   SessionExpiredError,
   type SessionOperation,
 } from '@lolraft/raft-core';
-import { GROUP_ELSEWHERE, isLaterGroup, NOT_HERE } from '@lolraft/sharding';
+import { GROUP_ELSEWHERE, isLaterGroup, NOT_HERE } from '@lolraft/sharding/internal';
 import type { HttpStore, ListedPage, OpenedSession, OpenStore, RevokedLease } from './http-store.js';
 import type { OwnWrites } from './own-writes.js';
 import {

@@ -1,5 +1,6 @@
 import type { Fields } from '@lolraft/cli';
-import { type KeyRange, rangeOf, singleKey } from '@lolraft/kvs-client';
+import type { KeyRange } from '@lolraft/kvs-client';
+import { rangeOf, singleKey } from '@lolraft/kvs-client/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
 const NAMES = ['key', 'prefix', 'from', 'all'] as const;

@@ -1,13 +1,13 @@
 import type { Fields } from '@lolraft/cli';
 import {
   type Compare,
-  findTxnExcess,
   type Guard,
   type KeyRange,
   MAX_TXN_DEPTH,
   type Operation,
   type TxnRequest,
 } from '@lolraft/kvs-client';
+import { findTxnExcess } from '@lolraft/kvs-client/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { keysOf } from './keys.js';
 

@@ -1,5 +1,5 @@
 import { MAX_KEY_BYTES } from '@lolraft/kvs-client';
-import { MAX_ENTRY_BYTES } from '@lolraft/raft-core';
+import { MAX_ENTRY_BYTES } from '@lolraft/raft-core/internal';
 
 /**
  * The encoding of the state in a snapshot, version 1.

@@ -1,4 +1,4 @@
-import { LENGTH_BYTES, PIECE_BYTES } from '@lolraft/app/parts';
+import { LENGTH_BYTES, PIECE_BYTES } from '@lolraft/app/parts/internal';
 import { crc32c, type WrittenBytes } from '@lolraft/raft-core';
 import { copyInto, writeVarint } from '../tree/bytes.js';
 import type { Version } from '../tree/version.js';

@@ -1,5 +1,4 @@
 import {
-  findTxnExcess,
   type Command,
   type Compare,
   type Guard,
@@ -15,6 +14,7 @@ import {
   type Query,
   type TxnRequest,
 } from '@lolraft/kvs-client';
+import { findTxnExcess } from '@lolraft/kvs-client/internal';
 import { findConflict } from './conflicts.js';
 import { isAlias, leaseIdOf } from '../leases/lease-aliases.js';
 

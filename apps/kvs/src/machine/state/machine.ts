@@ -1,16 +1,15 @@
 import { complete, WorkBudget, type Stepwise } from '@lolraft/app/parts';
 import {
   type Command,
-  type Failure,
   type GuardedRequest,
   type LeaseExpireRequest,
   type LeaseGrantRequest,
   MAX_GUARDS,
   type PutRequest,
   type Query,
-  type Response,
   type Result,
 } from '@lolraft/kvs-client';
+import type { Failure, Response } from '@lolraft/kvs-client/internal';
 import { ResponseKeys } from './response-keys.js';
 import { applyCheckpoints } from '../leases/apply-checkpoints.js';
 import { findFault, writes } from './check.js';

@@ -10,7 +10,8 @@
 //    revisions. The leader writes it if the store or its stored log has a long revision, if the operator demands it,
 //    and if the leader lacks its state. A restore raises the state to `LONG_REVISIONS` if the archive has one.
 // 5. Shards always get long numbers. A group may take over the keys of a lost one, whose revisions it cannot know.
-import { invariant, type RestoreCommand } from '@lolraft/raft-core';
+import type { RestoreCommand } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 
 /** The first byte of the command. No message of Protocol Buffers and no envelope begins with it. */
 const MARK = 1;

@@ -1,4 +1,5 @@
-import type { Failure, FailureCode, StaleTokens } from '@lolraft/kvs-client';
+import type { FailureCode, StaleTokens } from '@lolraft/kvs-client';
+import type { Failure } from '@lolraft/kvs-client/internal';
 
 /** Ends a request with a failure as its result. The code that catches it undoes the request's changes. */
 export class Refusal extends Error {

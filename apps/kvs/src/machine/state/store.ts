@@ -1,6 +1,7 @@
 import { type WorkBudget, newTree, type Stepwise, type Tree } from '@lolraft/app/parts';
-import { firstLeaseFrom, type Retention } from '@lolraft/kvs-client';
-import { invariant } from '@lolraft/raft-core';
+import type { Retention } from '@lolraft/kvs-client';
+import { firstLeaseFrom } from '@lolraft/kvs-client/internal';
+import { invariant } from '@lolraft/raft-core/internal';
 import { encodeRecord, encodeVersion } from '../tree/encode-version.js';
 import { History } from '../history/history.js';
 import { type Bounds, compareKeys, type Key, keyBytes } from '../tree/keys.js';

@@ -1,4 +1,4 @@
-import { invariant } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import { encodeKey } from './encode-version.js';
 import { Page } from './page.js';
 

@@ -1,4 +1,4 @@
-import { invariant } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import { Branch, type Node } from './branch.js';
 import { commonLength } from './bytes.js';
 import type { Span } from './encode-version.js';

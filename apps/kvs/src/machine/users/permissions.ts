@@ -1,4 +1,4 @@
-import { lowerBound } from '@lolraft/app/parts';
+import { lowerBound } from '@lolraft/app/parts/internal';
 import { type Bounds, boundsOf, compareKeys, type Key, keyBytes } from '../tree/keys.js';
 
 /** A kind of access to a key. */

@@ -1,15 +1,14 @@
 import type { WorkBudget, Stepwise } from '@lolraft/app/parts';
+import type { Command, Query } from '@lolraft/kvs-client';
 import {
-  type Command,
   decodeCommand,
   decodeQuery,
   encodeCommand,
   encodeResponse,
   encodeResponseInSteps,
   lendResponse,
-  type Query,
   type Response,
-} from '@lolraft/kvs-client';
+} from '@lolraft/kvs-client/internal';
 import { PermissionDeniedError, ProtocolError } from '@lolraft/raft-core';
 import { runQueryInSteps, runKeyQuery, executePut, executeInSteps, type EntryPosition } from '../state/machine.js';
 import type { Store } from '../state/store.js';

@@ -1,5 +1,5 @@
-import { crc32c, invariant } from '@lolraft/raft-core';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { crc32c } from '@lolraft/raft-core';
+import { errorMessage, invariant } from '@lolraft/raft-core/internal';
 import { encodeWithReference } from '../tree/encode-version.js';
 import { Version } from '../tree/version.js';
 import { Reference, REFERENCE_BYTES, writeLocation } from './reference.js';

@@ -1,4 +1,5 @@
-import { encodeEvent, eventCredit, type MovedKeys, type WatchBegin } from '@lolraft/kvs-client';
+import type { MovedKeys } from '@lolraft/kvs-client';
+import { encodeEvent, eventCredit, type WatchBegin } from '@lolraft/kvs-client/internal';
 import type { Position } from '@lolraft/sharding';
 import { boundsOf } from '../../machine/tree/keys.js';
 import type { Watch } from './cohort.js';

@@ -1,4 +1,4 @@
-import { WATCH_DESCRIPTORS, WATCH_METHODS, WATCH_SERVICE } from '@lolraft/kvs-client';
+import { WATCH_DESCRIPTORS, WATCH_METHODS, WATCH_SERVICE } from '@lolraft/kvs-client/internal';
 import {
   AbortedError,
   ClosedError,

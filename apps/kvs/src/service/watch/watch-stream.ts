@@ -1,10 +1,5 @@
-import {
-  decodeWatchRequest,
-  type EncodedUpdate,
-  encodeWatchResponse,
-  type MovedKeys,
-  type WatchEnd,
-} from '@lolraft/kvs-client';
+import type { MovedKeys, WatchEnd } from '@lolraft/kvs-client';
+import { decodeWatchRequest, type EncodedUpdate, encodeWatchResponse } from '@lolraft/kvs-client/internal';
 import { InternalError, InvalidArgumentError } from '@lolraft/raft-core';
 import { AsyncQueue } from '@lolraft/raft-core/internal';
 import { BlockedWatches } from './blocked-watches.js';

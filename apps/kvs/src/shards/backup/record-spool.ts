@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { closeSync, openSync, readSync, unlinkSync, writeSync } from 'node:fs';
 import path from 'node:path';
-import { ItemSplitter, LENGTH_BYTES } from '@lolraft/app/parts';
+import { ItemSplitter } from '@lolraft/app/parts';
+import { LENGTH_BYTES } from '@lolraft/app/parts/internal';
 import { LocalFileError } from '@lolraft/cli';
 import { Version } from '../../machine/tree/version.js';
 

@@ -7,8 +7,7 @@
 // 3. A state that moves cannot carry is not divided: one with etcd's users. Neither is one with a history, because it
 //    comes from a store that one host has held.
 // 4. No key is in memory for longer than its batch.
-import { DEFAULT_POLICY } from '@lolraft/sharding';
-import { BACKUP_HEAD, encodeShard, MAX_GROUPS, MAX_JOINED_BYTES } from '@lolraft/sharding/internal';
+import { BACKUP_HEAD, encodeShard, MAX_GROUPS, MAX_JOINED_BYTES, DEFAULT_POLICY } from '@lolraft/sharding/internal';
 import { History } from '../../machine/history/history.js';
 import { Leases } from '../../machine/leases/leases.js';
 import { check } from '../../machine/snapshot/check.js';

@@ -1,15 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { type KvsClient, MAX_KEPT_LEASES } from '@lolraft/kvs-client';
-import {
-  DEFAULT_GROUP,
-  encodeResource,
-  groupId,
-  type ResourceHeader,
-  type SnapshotPart,
-  StorageFullError,
-} from '@lolraft/raft-core';
-import { readShards, type ReadShardsOptions } from '@lolraft/sharding';
-import { forwarded } from '@lolraft/raft-core/internal';
+import { DEFAULT_GROUP, groupId, type SnapshotPart, StorageFullError } from '@lolraft/raft-core';
+import { readShards, type ReadShardsOptions } from '@lolraft/sharding/internal';
+import { forwarded, encodeResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import { SpaceGuard } from '@lolraft/storage-kit';
 import { JoinedStore } from './joined-store.js';
 import { boundsOf } from '../shard-bounds.js';

@@ -1,4 +1,4 @@
-import { firstKeyFrom } from '@lolraft/kvs-client';
+import { firstKeyFrom } from '@lolraft/kvs-client/internal';
 import type { KeyRange } from '@lolraft/sharding';
 import { keyOfBytes } from '@lolraft/sharding/client';
 import { KEY_BYTES } from '../../machine/state/store.js';

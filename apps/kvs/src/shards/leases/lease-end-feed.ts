@@ -1,6 +1,9 @@
-import { leaseRoutingKey, SHARD_SERVICE } from '@lolraft/kvs-client';
-import { type Clock, RaftError, waitFor } from '@lolraft/raft-core';
-import { keyAfter, type ShardClient, shardsOf } from '@lolraft/sharding';
+import { leaseRoutingKey } from '@lolraft/kvs-client';
+import { SHARD_SERVICE } from '@lolraft/kvs-client/internal';
+import { type Clock, RaftError } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
+import type { ShardClient } from '@lolraft/sharding';
+import { keyAfter, shardsOf } from '@lolraft/sharding/internal';
 import { type EndCursor, type LeaseEnds, MAX_WAIT_MS } from './ended-leases.js';
 
 const LEASE_KEY_RANGE = { from: leaseRoutingKey(1), to: keyAfter(leaseRoutingKey(Number.MAX_SAFE_INTEGER)) };

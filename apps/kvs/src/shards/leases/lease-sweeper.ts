@@ -5,7 +5,8 @@ import {
   MAX_TXN_OPERATIONS,
   REQUEST_OVERHEAD_BYTES,
 } from '@lolraft/kvs-client';
-import { type Clock, waitFor } from '@lolraft/raft-core';
+import type { Clock } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { CrossShardError } from '@lolraft/sharding';
 import { toKey } from '../../machine/tree/keys.js';
 import type { Store } from '../../machine/state/store.js';

@@ -1,6 +1,7 @@
 import { complete, TimeSlicer } from '@lolraft/app/parts';
 import type { Command, KeyValue } from '@lolraft/kvs-client';
-import { decodeMessage, scalars } from '@lolraft/proto-kit';
+import { decodeMessage } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';

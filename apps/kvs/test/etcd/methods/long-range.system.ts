@@ -1,5 +1,5 @@
 import { complete, WorkBudget } from '@lolraft/app/parts';
-import { decodeCommand, decodeQuery, encodeResponse } from '@lolraft/kvs-client';
+import { decodeCommand, decodeQuery, encodeResponse } from '@lolraft/kvs-client/internal';
 import { decodeMessage, encodeMessage } from '@lolraft/proto-kit';
 import { GrpcStatus } from '../../../src/api/grpc/status.js';
 import { expect } from 'chai';

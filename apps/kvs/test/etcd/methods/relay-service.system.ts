@@ -1,4 +1,4 @@
-import { decodeTtls, encodeNamedLeases } from '@lolraft/kvs-client';
+import { decodeTtls, encodeNamedLeases } from '@lolraft/kvs-client/internal';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

@@ -1,4 +1,5 @@
-import { encodeQuery, getKey, resultOf } from '@lolraft/kvs-client';
+import { getKey } from '@lolraft/kvs-client';
+import { encodeQuery, resultOf } from '@lolraft/kvs-client/internal';
 import { groupId } from '@lolraft/raft-core';
 import { makeDataFolder, until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';

@@ -1,6 +1,6 @@
 import { KvsClient } from '@lolraft/kvs-client';
 import { type ClientTransport, UnavailableError } from '@lolraft/raft-core';
-import { mapAt } from '@lolraft/sharding/client';
+import { mapAt } from '@lolraft/sharding/client/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

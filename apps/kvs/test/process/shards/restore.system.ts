@@ -1,5 +1,5 @@
 import { CompactedError, type KvsClient, StaleTokenError } from '@lolraft/kvs-client';
-import { encodeResource, openResource } from '@lolraft/raft-core';
+import { encodeResource, openResource } from '@lolraft/raft-core/internal';
 import type { ShardMap } from '@lolraft/sharding';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';

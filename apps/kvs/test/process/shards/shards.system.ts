@@ -1,4 +1,5 @@
-import { asKvsError, CrossShardError, KvsClient, NotOnShardsError, putKey } from '@lolraft/kvs-client';
+import { CrossShardError, KvsClient, NotOnShardsError, putKey } from '@lolraft/kvs-client';
+import { asKvsError } from '@lolraft/kvs-client/internal';
 import { makeDataFolder, until } from '@lolraft/tool-process-kit';
 import { createToken, formatToken } from '@lolraft/transport-kit';
 import { expect } from 'chai';

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core';
+import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import { ShardClient } from '@lolraft/sharding';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';

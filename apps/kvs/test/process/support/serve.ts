@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { AnyClientTransport } from '@lolraft/cli';
+import { AnyClientTransport } from '@lolraft/cli/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { freePort, ProcessCluster } from '@lolraft/tool-process-kit';
 import { PROGRAM } from '../../support/program.js';

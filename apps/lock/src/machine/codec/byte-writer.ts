@@ -1,5 +1,4 @@
-import { copyBytes } from '@lolraft/raft-core';
-import { writeVarint } from '@lolraft/raft-core/internal';
+import { writeVarint, copyBytes } from '@lolraft/raft-core/internal';
 
 const encoder = new TextEncoder();
 

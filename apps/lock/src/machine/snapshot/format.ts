@@ -1,4 +1,4 @@
-import { PIECE_BYTES } from '@lolraft/app/parts';
+import { PIECE_BYTES } from '@lolraft/app/parts/internal';
 import { unknownVariant } from '../codec/envelope.js';
 import { result } from '../codec/result-codec.js';
 import { hex128, list, number, optional, struct, text, union } from '../codec/shape.js';

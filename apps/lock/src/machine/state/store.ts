@@ -1,5 +1,5 @@
 import { newTree, rank, type Tree } from '@lolraft/app/parts';
-import { invariant } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import type { RequestId, SessionId } from '../model/ids.js';
 import { compareCompositeKeys, compareStrings, LAST, type CompositeKey, objectKey } from './keys.js';
 import { type Claim, type LockObject, type Namespace, type Session, type Stake, weightOf } from './records.js';

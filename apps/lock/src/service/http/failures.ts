@@ -1,4 +1,5 @@
-import { kindName, lockErrorCode, lockErrorDetails, type LockErrorCode } from '@lolraft/lock-client';
+import type { LockErrorCode } from '@lolraft/lock-client';
+import { kindName, lockErrorCode, lockErrorDetails } from '@lolraft/lock-client/internal';
 import { AppError } from '@lolraft/raft-core';
 import type { FailureBody } from '@lolraft/node';
 

@@ -1,4 +1,5 @@
-import { KIND_NAMES, proto, sessionBytes, sessionHex, SESSION_BYTES } from '@lolraft/lock-client';
+import { proto } from '@lolraft/lock-client';
+import { KIND_NAMES, sessionBytes, sessionHex, SESSION_BYTES } from '@lolraft/lock-client/internal';
 import { Fields } from '@lolraft/cli';
 import { InvalidArgumentError, type LeaderHint, type MethodContext, type MethodRole } from '@lolraft/raft-core';
 import { handleAppCall, json } from '@lolraft/node';

@@ -1,4 +1,5 @@
-import { kindName, proto, sessionHex } from '@lolraft/lock-client';
+import { proto } from '@lolraft/lock-client';
+import { kindName, sessionHex } from '@lolraft/lock-client/internal';
 
 const strict = new TextDecoder('utf-8', { fatal: true });
 

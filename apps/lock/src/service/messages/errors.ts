@@ -1,4 +1,5 @@
-import { encodeMessage, kindNumber, type LockErrorCode, proto } from '@lolraft/lock-client';
+import { encodeMessage, type LockErrorCode, proto } from '@lolraft/lock-client';
+import { kindNumber } from '@lolraft/lock-client/internal';
 import { AppError, type Outcome } from '@lolraft/raft-core';
 import type { Result } from '../../machine/index.js';
 

@@ -1,4 +1,5 @@
-import { DEFAULT_LIST, DEFAULT_NAMESPACE, proto, sessionHex } from '@lolraft/lock-client';
+import { proto } from '@lolraft/lock-client';
+import { DEFAULT_LIST, DEFAULT_NAMESPACE, sessionHex } from '@lolraft/lock-client/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import type { Quotas, SessionId, Want } from '../../machine/index.js';
 

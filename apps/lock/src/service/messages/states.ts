@@ -1,4 +1,5 @@
-import { kindNumber, proto, sessionBytes } from '@lolraft/lock-client';
+import { proto } from '@lolraft/lock-client';
+import { kindNumber, sessionBytes } from '@lolraft/lock-client/internal';
 import type { QueryResponse, LockEvent, ObjectInfo, SessionInfo, StakeInfo } from '../../machine/index.js';
 
 /** Converts an object to its protocol message. */

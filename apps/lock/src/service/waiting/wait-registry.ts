@@ -1,6 +1,5 @@
-import { DeadlineHeap } from '@lolraft/app/parts';
 import { AbortedError, type Clock, OverloadedError, type Timer } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { onAbort, DeadlineHeap } from '@lolraft/raft-core/internal';
 import type { AcquireResult, LeaveResult, LockEvent, RequestId, SessionId } from '../../machine/index.js';
 
 /** The state of a request, according to the state machine. */

@@ -1,4 +1,5 @@
-import { DEFAULT_LIST, type proto } from '@lolraft/lock-client';
+import type { proto } from '@lolraft/lock-client';
+import { DEFAULT_LIST } from '@lolraft/lock-client/internal';
 import { ClosedError, InvalidArgumentError, type MethodContext, OverloadedError } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import { encodeQuery, type LockApp, type LockEvent, type Query, type SessionId } from '../../machine/index.js';

@@ -1,15 +1,5 @@
-import {
-  DEFAULT_QUOTAS,
-  MAX_NAMESPACES,
-  MAX_STAKE_REQUESTS,
-  type Command,
-  type Quotas,
-  type RequestId,
-  type Result,
-  type SessionId,
-  type Token,
-  type Want,
-} from '../../../src/index.js';
+import type { Command, Quotas, RequestId, Result, SessionId, Token, Want } from '../../../src/index.js';
+import { DEFAULT_QUOTAS, MAX_NAMESPACES, MAX_STAKE_REQUESTS } from '../../../src/machine/index.js';
 
 /** A holder of an object if it has a token; otherwise a waiter. */
 export interface ModelStake {

@@ -1,4 +1,5 @@
-import { DEFAULT_QUOTAS, type QueryResponse, type Command, type Query, type Result } from '../../../src/index.js';
+import type { Command, Result } from '../../../src/index.js';
+import { DEFAULT_QUOTAS, type QueryResponse, type Query } from '../../../src/machine/index.js';
 import { asToken, requestId, sessionId, World } from './world.js';
 
 const session = sessionId(0xabcdef);

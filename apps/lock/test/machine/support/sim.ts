@@ -1,17 +1,14 @@
 import type { AppliedCommand, RaftApp } from '@lolraft/raft-core';
 import { type Kernel, SimCluster, type SimNode, SimRandom } from '@lolraft/raft-testkit';
+import { type Command, LockApp, type Result, type SessionId } from '../../../src/index.js';
 import {
-  type Command,
   decodeQueryResponse,
   decodeCommand,
   decodeResult,
   encodeCommand,
   encodeQuery,
-  LockApp,
   type Query,
-  type Result,
-  type SessionId,
-} from '../../../src/index.js';
+} from '../../../src/machine/index.js';
 import { Naive } from './naive.js';
 
 /** How long a session lives without a keep-alive, in milliseconds. */

@@ -1,12 +1,6 @@
 import * as fc from 'fast-check';
-import {
-  DEFAULT_QUOTAS,
-  type Command,
-  type Quotas,
-  type RequestId,
-  type SessionId,
-  type Want,
-} from '../../../src/index.js';
+import type { Command, Quotas, RequestId, SessionId, Want } from '../../../src/index.js';
+import { DEFAULT_QUOTAS } from '../../../src/machine/index.js';
 import type { Naive } from './naive.js';
 import { asToken, requestId, sessionId } from './world.js';
 

@@ -1,15 +1,9 @@
 import { expect } from 'chai';
 import type { AppliedCommand, StoredSnapshot } from '@lolraft/raft-core';
 import {
-  decodeQueryResponse,
-  decodeResult,
-  encodeCommand,
-  encodeQuery,
   LockApp,
-  type QueryResponse,
   type Command,
   type LockEvent,
-  type Query,
   type RequestId,
   type Result,
   type ResultOf,
@@ -17,6 +11,14 @@ import {
   type Token,
   type Want,
 } from '../../../src/index.js';
+import {
+  decodeQueryResponse,
+  decodeResult,
+  encodeCommand,
+  encodeQuery,
+  type QueryResponse,
+  type Query,
+} from '../../../src/machine/index.js';
 
 export const sessionId = (n: number): SessionId => n.toString(16).padStart(32, '0') as SessionId;
 export const requestId = (n: number): RequestId => n as RequestId;

@@ -1,4 +1,5 @@
-import { decodeMessage, proto, sessionBytes } from '@lolraft/lock-client';
+import { decodeMessage, proto } from '@lolraft/lock-client';
+import { sessionBytes } from '@lolraft/lock-client/internal';
 import {
   type CallContext,
   type MountedMethod,

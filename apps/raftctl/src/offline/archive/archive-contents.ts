@@ -1,5 +1,6 @@
-import { EXIT, table } from '@lolraft/cli';
-import { openBucket } from '@lolraft/cli/backup';
+import { EXIT } from '@lolraft/cli';
+import { table } from '@lolraft/cli/internal';
+import { openBucket } from '@lolraft/cli/backup/internal';
 import {
   type Backup,
   type History,

@@ -1,6 +1,7 @@
 import { dependsOnState, EntryOutcomes } from '@lolraft/app/internal';
-import { EXIT, printableJson } from '@lolraft/cli';
-import { openBucket } from '@lolraft/cli/backup';
+import { EXIT } from '@lolraft/cli';
+import { printableJson } from '@lolraft/cli/internal';
+import { openBucket } from '@lolraft/cli/backup/internal';
 import {
   type Backup,
   type History,

@@ -1,6 +1,8 @@
 import type { EntryOutcome } from '@lolraft/app/internal';
-import { bytesToJson, printableJson } from '@lolraft/cli';
-import { type Command, decodeCommand } from '@lolraft/kvs-client';
+import { bytesToJson } from '@lolraft/cli';
+import { printableJson } from '@lolraft/cli/internal';
+import type { Command } from '@lolraft/kvs-client';
+import { decodeCommand } from '@lolraft/kvs-client/internal';
 import { ProtocolError, UnknownEntryError } from '@lolraft/raft-core';
 import { printable } from '@lolraft/raft-core/internal';
 import { dateText, entryCells, type ShownEntry, shownEntry } from '../../app-entries.js';

@@ -3,7 +3,8 @@ import { duplexPair } from 'node:stream';
 import { connect, createServer, type TLSSocket } from 'node:tls';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { dialTls, serverTls, type TlsOptions } from '@lolraft/transport-kit';
+import type { TlsOptions } from '@lolraft/transport-kit';
+import { dialTls, serverTls } from '@lolraft/transport-kit/internal';
 
 /**
  * Makes a handshake in memory, with the TLS settings of a node. Only that applies all the limits that an authority of

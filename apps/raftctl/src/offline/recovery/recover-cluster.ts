@@ -1,5 +1,6 @@
 import path from 'node:path';
-import { commaList, EXIT, table } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { commaList, table } from '@lolraft/cli/internal';
 import { InvalidArgumentError, nodeId, type SnapshotStore } from '@lolraft/raft-core';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import type { Call } from '../../command.js';

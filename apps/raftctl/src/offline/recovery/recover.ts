@@ -1,36 +1,24 @@
 import { randomBytes } from 'node:crypto';
 import { lstat, mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { SCHEMES } from '@lolraft/cli';
+import { SCHEMES } from '@lolraft/cli/internal';
 import { existingFormat } from '@lolraft/data-directory';
 import { writeOrigin } from '@lolraft/node/internal';
 import {
-  BUILD_VERSIONS,
-  checkVersion,
   type ClusterId,
   clusterId,
   type Configuration,
   CorruptionError,
-  decodeConfiguration,
-  encodeConfiguration,
   EntryBatch,
   EntryKind,
-  findMember,
   type GroupId,
-  importSnapshot,
   InvalidArgumentError,
-  isBlank,
-  MAX_REMOVED,
   type Member,
-  membersOf,
   type NodeId,
-  RESTORE_TERM_GAP,
   type SnapshotRecord,
   type SnapshotStore,
   type StoreId,
   systemClock,
-  tagged,
-  validateConfiguration,
 } from '@lolraft/raft-core';
 import {
   hostOfReplica,
@@ -40,10 +28,22 @@ import {
   resolveMember,
   storedMemberName,
   errorMessage,
+  BUILD_VERSIONS,
+  checkVersion,
+  decodeConfiguration,
+  encodeConfiguration,
+  findMember,
+  importSnapshot,
+  isBlank,
+  MAX_REMOVED,
+  membersOf,
+  RESTORE_TERM_GAP,
+  tagged,
+  validateConfiguration,
 } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { rename } from '@lolraft/storage-kit/internal';
-import { checkMemberAddress } from '@lolraft/transport-kit';
+import { checkMemberAddress } from '@lolraft/transport-kit/internal';
 import { forkEntries, type RecoveredShards, survivingShards } from './recovered-shards.js';
 import { type ShownGroup, shownGroup } from '../replicas.js';
 import { checkStateFiles, copyStateFiles } from './state-files.js';

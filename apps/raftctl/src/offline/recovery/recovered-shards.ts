@@ -1,29 +1,16 @@
 import { randomBytes } from 'node:crypto';
-import {
-  AppFailedError,
-  CorruptionError,
-  encodeConfiguration,
-  EntryKind,
-  isBlank,
-  openResource,
-  type Proposal,
-  type SnapshotStore,
-  tagged,
-} from '@lolraft/raft-core';
-import { replicaId } from '@lolraft/raft-core/internal';
+import { AppFailedError, CorruptionError, EntryKind, type Proposal, type SnapshotStore } from '@lolraft/raft-core';
+import { replicaId, encodeConfiguration, isBlank, openResource, tagged } from '@lolraft/raft-core/internal';
+import { DIRECTORY, directoryApp, type ShardMap, type ShardRange } from '@lolraft/sharding';
 import {
   describeRange,
-  DIRECTORY,
-  directoryApp,
   directoryCodec,
   EMPTY_MAP,
   forkCommands,
   type ForkedHost,
   isLaterGroup,
-  type ShardMap,
-  type ShardRange,
   shardsOf,
-} from '@lolraft/sharding';
+} from '@lolraft/sharding/internal';
 import { shownGroup } from '../replicas.js';
 import type { Survivor, SurvivingGroup } from './survivor.js';
 

@@ -1,4 +1,4 @@
-import { openBucket } from '@lolraft/cli/backup';
+import { openBucket } from '@lolraft/cli/backup/internal';
 import {
   openArchive,
   readArchivedWrites,

@@ -2,7 +2,6 @@ import {
   type Configuration,
   CorruptionError,
   DamagedDirectoryError,
-  decodeConfiguration,
   type DirectoryFormat,
   EntryBatch,
   EntryKind,
@@ -13,6 +12,7 @@ import {
   type StoreIdentity,
   type StoreInspection,
 } from '@lolraft/raft-core';
+import { decodeConfiguration } from '@lolraft/raft-core/internal';
 
 const PAGE_BYTES = 1024 * 1024;
 

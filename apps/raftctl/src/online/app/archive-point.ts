@@ -1,9 +1,10 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { dateOfEntry, type StoredApp, storedAppOf } from '@lolraft/app/internal';
-import { openBucket, readFile } from '@lolraft/cli/backup';
+import { openBucket, readFile } from '@lolraft/cli/backup/internal';
 import { findRestorePoint, openArchive, openBundle, replayBundle, type RestoreTarget } from '@lolraft/node/internal';
-import { type Entry, type EntryBatch, EntryKind, openResource, type RaftApp } from '@lolraft/raft-core';
+import { type Entry, type EntryBatch, EntryKind, type RaftApp } from '@lolraft/raft-core';
+import { openResource } from '@lolraft/raft-core/internal';
 
 export interface PointOptions {
   /** For temporary files. It must not exist, and is deleted at the end. */

@@ -1,5 +1,6 @@
 import { buffer } from 'node:stream/consumers';
-import { commandProcess, decodeText, EXIT, parseJson, printableJson } from '@lolraft/cli';
+import { EXIT, parseJson } from '@lolraft/cli';
+import { commandProcess, decodeText, printableJson } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { Call } from '../../command.js';

@@ -13,9 +13,10 @@ import {
   STANDARD_OUTPUT,
   WAIT_MS,
   writeAtomically,
-} from '@lolraft/cli/backup';
+} from '@lolraft/cli/backup/internal';
 import { isArchive, warnIfNotLocal } from '@lolraft/node/internal';
-import { AbortedError, InvalidArgumentError, openResource } from '@lolraft/raft-core';
+import { AbortedError, InvalidArgumentError } from '@lolraft/raft-core';
+import { openResource } from '@lolraft/raft-core/internal';
 import type { Call, OnlineCall } from '../../command.js';
 import { journalOf } from '../sqlite-journal.js';
 import { valueToJson } from '../../json-values.js';

@@ -1,4 +1,4 @@
-import { wholeNumber } from '@lolraft/cli';
+import { wholeNumber } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 
 /** @limit The `--limit` of `raftctl app tasks` and `raftctl app log`. */

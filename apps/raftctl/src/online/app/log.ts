@@ -1,5 +1,6 @@
 import type { LogPage, LogQuery, LogRecord } from '@lolraft/app/internal';
-import { EXIT, table } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { table } from '@lolraft/cli/internal';
 import { entryCells, shownCommand } from '../../app-entries.js';
 import type { Call } from '../../command.js';
 import { parseLimit } from './limit.js';

@@ -13,9 +13,11 @@ import {
   type SqlWrite,
   textOf,
 } from '@lolraft/app/internal';
-import { describeFailure, EXIT } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { describeFailure } from '@lolraft/cli/internal';
 import type { RaftClient } from '@lolraft/raft-client';
-import { AppError, InvalidArgumentError, RaftError, unwrapResponse } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { ShardClient } from '@lolraft/sharding/client';
 import { shardApp, ShardedAppClient } from '@lolraft/sharding/declared';
 import type { OnlineCall } from '../../command.js';

@@ -5,7 +5,8 @@ import {
   type GroupReport,
   wrongClockText,
 } from '@lolraft/app/internal';
-import { EXIT, table } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { table } from '@lolraft/cli/internal';
 import { durationText, printable } from '@lolraft/raft-core/internal';
 import type { Call } from '../../command.js';
 import type { RemoteApp } from './remote-app.js';

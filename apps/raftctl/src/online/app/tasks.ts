@@ -1,6 +1,7 @@
 import type { TaskFilter, TaskInfo } from '@lolraft/app';
 import { MAX_PAGE } from '@lolraft/app/internal';
-import { EXIT, printableJson, table } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { printableJson, table } from '@lolraft/cli/internal';
 import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
 import { printable } from '@lolraft/raft-core/internal';
 import type { Call } from '../../command.js';

@@ -1,5 +1,5 @@
 import { dateOfEntry } from '@lolraft/app/internal';
-import { openBucket } from '@lolraft/cli/backup';
+import { openBucket } from '@lolraft/cli/backup/internal';
 import { findRestorePoint, isArchive, openArchive, requestFor, withRequest } from '@lolraft/node/internal';
 import type { OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';

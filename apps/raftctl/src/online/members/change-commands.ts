@@ -1,4 +1,4 @@
-import { wholeNumber } from '@lolraft/cli';
+import { wholeNumber } from '@lolraft/cli/internal';
 import { InvalidArgumentError, type MemberChange } from '@lolraft/raft-core';
 import { hostOfReplica, memberId } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';

@@ -1,18 +1,18 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { EXIT, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { wholeNumber } from '@lolraft/cli/internal';
 import { groupsText, progressText } from '@lolraft/raft-client/internal';
 import { progressOn } from './progress.js';
 import {
   type Configuration,
   DeadlineExceededError,
-  goalOf,
   InvalidArgumentError,
   type MemberChange,
   type NodeId,
   type NodeStatus,
   RaftError,
 } from '@lolraft/raft-core';
-import { resolveMember } from '@lolraft/raft-core/internal';
+import { resolveMember, goalOf } from '@lolraft/raft-core/internal';
 import type { Command } from 'commander';
 import type { OnlineCall } from '../../command.js';
 import { changeText } from '../../membership/change-text.js';

@@ -1,5 +1,4 @@
-import { diagnose, withAdvice, statusesOf } from '@lolraft/raft-client/internal';
-import { type NodeResponse, survey } from '@lolraft/cli';
+import { diagnose, withAdvice, statusesOf, type NodeResponse, survey } from '@lolraft/raft-client/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import {
   type CallOptions,

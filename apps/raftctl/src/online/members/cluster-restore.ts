@@ -7,9 +7,8 @@ import {
   RaftError,
   systemClock,
   UnavailableError,
-  waitFor,
 } from '@lolraft/raft-core';
-import { hasReason } from '@lolraft/raft-core/client/internal';
+import { hasReason, waitFor } from '@lolraft/raft-core/client/internal';
 import { diagnose, phaseOf, statusesOf } from '@lolraft/raft-client/internal';
 import { checkAdmits, requestRestore, type RestoreResult, type WaitingNode } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';

@@ -1,5 +1,6 @@
 import { stat } from 'node:fs/promises';
-import { EXIT, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { wholeNumber } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
@@ -47,7 +48,7 @@ function linesOf({ clusterId, created, restored, leader, members }: InitResult):
 }
 
 async function openFile(file: string): Promise<BackupStream> {
-  const { readFile, withFileError } = await import('@lolraft/cli/backup');
+  const { readFile, withFileError } = await import('@lolraft/cli/backup/internal');
   const stats = await withFileError(`${file} cannot be read`, stat(file));
   const journal = journalOf(file);
   if (journal !== undefined)

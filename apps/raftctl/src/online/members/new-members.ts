@@ -1,7 +1,7 @@
 import type { Connection } from '@lolraft/cli';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { hostOfReplica, memberId } from '@lolraft/raft-core/internal';
-import { hostsOf } from '@lolraft/sharding';
+import { hostsOf } from '@lolraft/sharding/internal';
 import { healthIfSharded } from '../shards/has-shards.js';
 
 /**

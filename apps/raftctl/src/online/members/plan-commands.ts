@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
-import { decodeText, EXIT, LocalFileError, runToExit } from '@lolraft/cli';
-import { type Configuration, goalOf, InvalidArgumentError } from '@lolraft/raft-core';
+import { EXIT, LocalFileError, runToExit } from '@lolraft/cli';
+import { decodeText } from '@lolraft/cli/internal';
+import { type Configuration, InvalidArgumentError } from '@lolraft/raft-core';
+import { goalOf } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { changeText } from '../../membership/change-text.js';

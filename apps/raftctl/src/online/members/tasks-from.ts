@@ -1,5 +1,5 @@
 import { encodeBackup, errorMessage, readCarriedTasks } from '@lolraft/app/internal';
-import { readFile } from '@lolraft/cli/backup';
+import { readFile } from '@lolraft/cli/backup/internal';
 import { isSqliteFile, withTasks } from '@lolraft/node/internal';
 import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import type { BackupStream } from './cluster-restore.js';

@@ -34,7 +34,7 @@ export async function locateGroup(
   connection: Connection,
   orDirectory: boolean,
 ): Promise<Pick<Connection, 'group' | 'endpoints'> & { readonly isGone: boolean }> {
-  const { addressesOf, mapAt } = await import('@lolraft/sharding/client');
+  const { addressesOf, mapAt } = await import('@lolraft/sharding/client/internal');
   await using client = new RaftClient({
     ...connection,
     timeout: SURVEY_TIMEOUT_MS,

@@ -2,14 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { EXIT } from '@lolraft/cli';
 import { DeadlineExceededError, InvalidArgumentError, nodeId } from '@lolraft/raft-core';
-import {
-  hostsOf,
-  plan as planReplicas,
-  recoveryAdvice,
-  type ServiceHealth,
-  ShardAdmin,
-  type ShardMap,
-} from '@lolraft/sharding';
+import { plan as planReplicas, type ServiceHealth, ShardAdmin, type ShardMap } from '@lolraft/sharding';
+import { hostsOf, recoveryAdvice } from '@lolraft/sharding/internal';
 import { forwarded, hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import type { ChangeFlags } from '../members/change.js';

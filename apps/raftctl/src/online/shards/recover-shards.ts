@@ -1,5 +1,7 @@
-import { EXIT, table } from '@lolraft/cli';
-import { describeRange, type RecoveredGroup, type RecoveryResult, ShardAdmin } from '@lolraft/sharding';
+import { EXIT } from '@lolraft/cli';
+import { table } from '@lolraft/cli/internal';
+import { type RecoveredGroup, type RecoveryResult, ShardAdmin } from '@lolraft/sharding';
+import { describeRange } from '@lolraft/sharding/internal';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 

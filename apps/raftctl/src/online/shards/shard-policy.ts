@@ -1,6 +1,8 @@
-import { EXIT, table, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { table, wholeNumber } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { DEFAULT_POLICY, type ShardAdmin } from '@lolraft/sharding';
+import type { ShardAdmin } from '@lolraft/sharding';
+import { DEFAULT_POLICY } from '@lolraft/sharding/internal';
 import { parseDuration } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { timeoutOf } from './shard-plans.js';

@@ -1,16 +1,14 @@
-import { EXIT, table, wholeNumber } from '@lolraft/cli';
+import { EXIT } from '@lolraft/cli';
+import { table, wholeNumber } from '@lolraft/cli/internal';
 import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import {
-  describeRange,
   type PlannedChange,
   type PlannedLeader,
-  serviceLines,
   ShardAdmin,
   type ShardMap,
-  shardsOf,
-  shardsStatus,
   UnfinishedPlanError,
 } from '@lolraft/sharding';
+import { describeRange, serviceLines, shardsOf, shardsStatus } from '@lolraft/sharding/internal';
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { boundaryKey } from './boundary-key.js';

@@ -1,4 +1,5 @@
-import { AbortedError, type Clock, DeadlineExceededError, ProtocolError, RaftError, waitFor } from '@lolraft/raft-core';
+import { AbortedError, type Clock, DeadlineExceededError, ProtocolError, RaftError } from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
 import { ACQUIRE, LEAVE, RELEASE } from '../../codec/methods.js';
 import { EndSignal } from '../end-signal.js';
 import { Gate } from './gate.js';

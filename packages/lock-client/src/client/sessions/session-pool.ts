@@ -1,4 +1,5 @@
-import { KeepAlive, LeaseTime } from '@lolraft/raft-client/leases';
+import { KeepAlive } from '@lolraft/raft-client/leases';
+import { LeaseTime } from '@lolraft/raft-client/leases/internal';
 import { AbortedError, type Clock, ClosedError, OverloadedError } from '@lolraft/raft-core';
 import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
 import { CLOSE_SESSION, KEEP_ALIVE, OPEN_SESSION } from '../../codec/methods.js';

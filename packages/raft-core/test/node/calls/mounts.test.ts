@@ -2,7 +2,6 @@ import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';
 import {
   AppError,
-  checkServices,
   ClosedError,
   InvalidArgumentError,
   MethodNotFoundError,
@@ -17,6 +16,7 @@ import {
   type MountedMethod,
   type MountedService,
 } from '../../../src/index.js';
+import { checkServices } from '../../../src/model/service-description.js';
 import { Mounts } from '../../../src/node/calls/mounts.js';
 
 const NAME = 'lol.test.v1.Lock';

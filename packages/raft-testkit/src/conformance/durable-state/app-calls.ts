@@ -1,11 +1,11 @@
 import {
   type AppliedCommand,
-  copyBytes,
   crc32c,
   type RaftApp,
   type SnapshotSource,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import { check } from '../checks.js';
 
 /** An odd size, so that the app reads other chunks than it wrote. */

@@ -1,10 +1,5 @@
-import {
-  type AppliedCommand,
-  type AppliedPosition,
-  copyBytes,
-  type DurableState,
-  type RaftApp,
-} from '@lolraft/raft-core';
+import type { AppliedCommand, AppliedPosition, DurableState, RaftApp } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import { check, equal } from '../checks.js';
 import { applyBatch, drain, indexAfter, type Saved, saved, snapshotOf } from './app-calls.js';
 import type { DurableStateFactory, DurableStateFixture } from './suite.js';

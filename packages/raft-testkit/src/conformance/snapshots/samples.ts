@@ -1,5 +1,4 @@
 import {
-  copyBytes,
   clusterId,
   groupId,
   nodeId,
@@ -9,6 +8,7 @@ import {
   type SnapshotOwner,
   type SnapshotTag,
 } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 
 export const OWNER: SnapshotOwner = {
   cluster: clusterId('c'.repeat(32)),

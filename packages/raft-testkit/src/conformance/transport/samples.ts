@@ -5,9 +5,6 @@ import {
   EntryKind,
   type AppendRequest,
   type Heartbeat,
-  MAX_ADDRESS,
-  MAX_CHUNK_BYTES,
-  MAX_PRIORITY,
   type MemberChange,
   nodeId,
   type NodeStatus,
@@ -18,6 +15,7 @@ import {
   type StatusResponse,
   type WriteRequest,
 } from '@lolraft/raft-core';
+import { MAX_ADDRESS, MAX_CHUNK_BYTES, MAX_PRIORITY } from '@lolraft/raft-core/internal';
 import { pattern } from '../../aids/bytes.js';
 
 /** An append request with one entry, at log index `index`. */

@@ -1,4 +1,5 @@
-import { isBlank, membersOf, type Configuration, type MemberChange } from '@lolraft/raft-core';
+import type { Configuration, MemberChange } from '@lolraft/raft-core';
+import { isBlank, membersOf } from '@lolraft/raft-core/internal';
 import type { CallEnd } from '../workload/calls.js';
 import type { SimRandom } from '../kernel/random.js';
 import type { MembershipSettings, Scenario } from '../scenarios/scenario.js';

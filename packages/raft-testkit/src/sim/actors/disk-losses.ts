@@ -1,4 +1,5 @@
-import { decodeNotes, findMember, groupId, openedOf, type Configuration } from '@lolraft/raft-core';
+import { groupId, type Configuration } from '@lolraft/raft-core';
+import { decodeNotes, findMember, openedOf } from '@lolraft/raft-core/internal';
 import type { CallEnd } from '../workload/calls.js';
 import type { SimRandom } from '../kernel/random.js';
 import type { LossSettings, Scenario } from '../scenarios/scenario.js';

@@ -1,4 +1,5 @@
-import { findMember, groupId } from '@lolraft/raft-core';
+import { groupId } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import { OutsideHost, outsideDisk } from '../outside-host.js';
 import type { SimRandom } from '../kernel/random.js';
 import type { DuplicateSettings, Scenario } from '../scenarios/scenario.js';

@@ -1,4 +1,4 @@
-import { findMember } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import type { Scenario } from '../scenarios/scenario.js';
 import type { SimCluster } from '../sim-cluster.js';
 import type { SimNode } from '../sim-node.js';

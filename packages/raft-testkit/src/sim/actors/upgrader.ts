@@ -1,4 +1,5 @@
-import { BUILD_VERSIONS, type GroupSettings, type VersionRange } from '@lolraft/raft-core';
+import type { GroupSettings, VersionRange } from '@lolraft/raft-core';
+import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import type { CallEnd } from '../workload/calls.js';
 import type { SimRandom } from '../kernel/random.js';
 import type { Scenario, UpgradeSettings } from '../scenarios/scenario.js';

@@ -1,4 +1,5 @@
-import { type ConsensusState, membersOf, type NodeId } from '@lolraft/raft-core';
+import type { ConsensusState, NodeId } from '@lolraft/raft-core';
+import { membersOf } from '@lolraft/raft-core/internal';
 import type { GroupImage } from '../storage/disk-image.js';
 import type { Ledger } from './ledger.js';
 

@@ -1,6 +1,6 @@
 import { MemorySnapshotBucket } from '@lolraft/memory-kit';
-import { findMember, isJoint, type MemberChange, RaftError, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
-import { eraOf, ERAS_SINCE } from '@lolraft/raft-core/internal';
+import { type MemberChange, RaftError, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
+import { eraOf, ERAS_SINCE, findMember, isJoint } from '@lolraft/raft-core/internal';
 import type { SimRandom } from '../kernel/random.js';
 import { outsideDisk } from '../outside-host.js';
 import type { SimCluster } from '../sim-cluster.js';

@@ -1,12 +1,5 @@
-import {
-  type Configuration,
-  type ConsensusState,
-  EntryKind,
-  holdsLease,
-  type NodeId,
-  type RaftGroup,
-} from '@lolraft/raft-core';
-import { storedMemberName } from '@lolraft/raft-core/internal';
+import { type Configuration, type ConsensusState, EntryKind, type NodeId, type RaftGroup } from '@lolraft/raft-core';
+import { storedMemberName, holdsLease } from '@lolraft/raft-core/internal';
 import type { GroupImage } from '../storage/disk-image.js';
 import type { Kernel } from '../kernel/kernel.js';
 import { TraceEvent } from '../kernel/trace.js';

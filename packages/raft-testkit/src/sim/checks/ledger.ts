@@ -1,4 +1,5 @@
-import { type Configuration, decodeConfiguration, type EntryBatch, EntryKind } from '@lolraft/raft-core';
+import { type Configuration, type EntryBatch, EntryKind } from '@lolraft/raft-core';
+import { decodeConfiguration } from '@lolraft/raft-core/internal';
 import { SIM_KEYS, type SimCommand, type SimResponse } from '../workload/command.js';
 import type { Kernel } from '../kernel/kernel.js';
 import { MembershipLedger } from './membership-ledger.js';

@@ -1,4 +1,5 @@
-import { crc32c, encodeSessions, findMember, groupId, isJoint, type RaftGroup } from '@lolraft/raft-core';
+import { crc32c, groupId, type RaftGroup } from '@lolraft/raft-core';
+import { encodeSessions, findMember, isJoint } from '@lolraft/raft-core/internal';
 import type { CallEnd, SimCall } from '../workload/calls.js';
 import type { NewGroups } from '../actors/new-groups.js';
 import type { SimCluster } from '../sim-cluster.js';

@@ -1,5 +1,5 @@
-import { findMember, membersOf, type Configuration, type NodeId } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';
+import type { Configuration, NodeId } from '@lolraft/raft-core';
+import { hostOfReplica, numberOfReplica, findMember, membersOf } from '@lolraft/raft-core/internal';
 
 /** Tracks and checks the committed configurations of a group. */
 export class MembershipLedger {

@@ -1,4 +1,5 @@
-import { openResource, RaftError, type RaftGroup } from '@lolraft/raft-core';
+import { RaftError, type RaftGroup } from '@lolraft/raft-core';
+import { openResource } from '@lolraft/raft-core/internal';
 import type { Ledger } from '../checks/ledger.js';
 import type { SimProcess } from '../kernel/process.js';
 import type { SimCluster } from '../sim-cluster.js';

@@ -1,10 +1,5 @@
-import {
-  type AppliedCommand,
-  copyBytes,
-  type DurableState,
-  type SnapshotSource,
-  type StoredSnapshot,
-} from '@lolraft/raft-core';
+import type { AppliedCommand, DurableState, SnapshotSource, StoredSnapshot } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import { type AppWatcher, SimApp } from '../workload/sim-app.js';
 import type { FileFormat } from './file-formats.js';
 

@@ -1,4 +1,5 @@
-import { findMember, RaftError } from '@lolraft/raft-core';
+import { RaftError } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import { checkLiveness } from '../checks/liveness.js';
 import type { DurableSettings } from '../scenarios/scenario.js';
 import type { SimCluster } from '../sim-cluster.js';

@@ -1,4 +1,4 @@
-import { findMember } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import type { SimRandom } from '../kernel/random.js';
 import type { SimCluster } from '../sim-cluster.js';
 import type { FileCopies } from './sim-files.js';

@@ -1,4 +1,4 @@
-import { copyBytes } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 /** Deep-copies plain data: objects, arrays, byte arrays and primitives. */
 export function copyPlain<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;

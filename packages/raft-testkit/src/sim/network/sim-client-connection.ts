@@ -7,14 +7,11 @@ import {
   type ClientConnection,
   type Clock,
   ClosedError,
-  copyBytes,
-  copyRequest,
   DeadlineExceededError,
   InternalError,
   type InvokeDuplexRequest,
   type InvokeItem,
   MethodNotFoundError,
-  mayHaveEffect,
   type Outcome,
   RaftError,
   type ServiceRequest,
@@ -25,7 +22,7 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 import { copyResponse, MemoryStream } from '@lolraft/memory-kit/internal';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { onAbort, copyBytes, copyRequest, mayHaveEffect } from '@lolraft/raft-core/internal';
 import type { Kernel } from '../kernel/kernel.js';
 import type { SimProcess } from '../kernel/process.js';
 import type { ServingTransport } from './serving-transport.js';

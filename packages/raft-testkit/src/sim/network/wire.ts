@@ -1,5 +1,6 @@
 import type { PeerEnvelope, ReceivedEnvelope } from '@lolraft/raft-core';
-import { decodePeerBatch, MAX_BATCH_MESSAGES, writePeerBatch } from '@lolraft/raft-wire';
+import { decodePeerBatch } from '@lolraft/raft-wire';
+import { MAX_BATCH_MESSAGES, writePeerBatch } from '@lolraft/raft-wire/internal';
 import { copyEnvelope, describeMessage } from './copy-envelope.js';
 import type { Kernel } from '../kernel/kernel.js';
 import type { SimCodec } from './sim-network.js';

@@ -1,4 +1,4 @@
-import { BUILD_VERSIONS } from '@lolraft/raft-core';
+import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { SimRandom } from '../kernel/random.js';
 import { drawScenario } from './draw-scenario.js';
 import type { Replay } from './scenario-json.js';

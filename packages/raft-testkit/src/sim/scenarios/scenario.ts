@@ -1,11 +1,5 @@
-import {
-  DEFAULT_GROUP_SETTINGS,
-  DEFAULT_HOST_LIMITS,
-  type CompactionOptions,
-  type ConsensusOptions,
-  type BootstrapSettings,
-  type HostLimits,
-} from '@lolraft/raft-core';
+import type { CompactionOptions, ConsensusOptions, BootstrapSettings, HostLimits } from '@lolraft/raft-core';
+import { DEFAULT_GROUP_SETTINGS, DEFAULT_HOST_LIMITS } from '@lolraft/raft-core/internal';
 import type { NetworkSettings } from '../network/network-settings.js';
 import type { ProcessSettings } from '../kernel/process.js';
 import type { SimRandom } from '../kernel/random.js';

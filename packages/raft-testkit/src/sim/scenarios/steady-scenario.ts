@@ -1,4 +1,4 @@
-import { DEFAULT_CONSENSUS_OPTIONS, DEFAULT_HOST_LIMITS } from '@lolraft/raft-core';
+import { DEFAULT_CONSENSUS_OPTIONS, DEFAULT_HOST_LIMITS } from '@lolraft/raft-core/internal';
 import { QUIET_NETWORK } from '../network/network-settings.js';
 import type { Scenario } from './scenario.js';
 import { QUICK_DISK } from '../storage/sim-disk.js';

@@ -1,6 +1,4 @@
 import {
-  copyBytes,
-  drawStoreId,
   type GroupId,
   type GroupWrite,
   type HardState,
@@ -12,7 +10,7 @@ import {
   type StoreId,
   type StoreIdentity,
 } from '@lolraft/raft-core';
-import { storedGroupName } from '@lolraft/raft-core/internal';
+import { storedGroupName, copyBytes, drawStoreId } from '@lolraft/raft-core/internal';
 import { copyPlain } from '../network/copy-plain.js';
 import { GroupImage } from './disk-image.js';
 import type { SimSpace } from './sim-space.js';

@@ -1,6 +1,5 @@
 import {
   ClosedError,
-  copyBytes,
   CorruptionError,
   type EntryBatch,
   type GroupId,
@@ -13,6 +12,7 @@ import {
   type StoredState,
   type StoreIdentity,
 } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import { copyPlain } from '../network/copy-plain.js';
 import type { Kernel } from '../kernel/kernel.js';
 import { type SimProcess, whileAlive } from '../kernel/process.js';

@@ -3,7 +3,6 @@ import {
   type CallerOptions,
   type ChangeOptions,
   type ConfigurationChange,
-  findMember,
   type NodeId,
   RaftError,
   type SessionOperation,
@@ -12,7 +11,7 @@ import {
   type ApplyOptions,
   type WriteOptions,
 } from '@lolraft/raft-core';
-import { replicaId } from '@lolraft/raft-core/internal';
+import { replicaId, findMember } from '@lolraft/raft-core/internal';
 import type { Ledger } from '../checks/ledger.js';
 import {
   decodeResponse,

@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { KVS } from '@lolraft/kvs';
 import { LOCK, type LockSettings } from '@lolraft/lock';
-import { environmentName, type NodeApp, type Settings, settingsOf } from '@lolraft/cli/serve';
+import type { NodeApp, Settings } from '@lolraft/cli/serve';
+import { environmentName, settingsOf } from '@lolraft/cli/serve/internal';
 import { checkSettings } from '@lolraft/cli/node';
 import { root } from '../../../src/workspace.js';
 

@@ -1,4 +1,4 @@
-import { findMember } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import type { BaseSimCluster, SimNode } from '@lolraft/raft-testkit';
 import type { Action, NodeActionType, NodeName } from '../../model.js';
 import type { Recorder } from '../recording/recorder.js';

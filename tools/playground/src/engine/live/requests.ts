@@ -1,6 +1,7 @@
 import { RaftClient } from '@lolraft/raft-client';
 import { type ClientTransport, type MemberChange, RaftError, UnavailableError } from '@lolraft/raft-core';
-import { decodeValue, encodeCommand, SimClient, type BaseSimCluster } from '@lolraft/raft-testkit';
+import { SimClient, type BaseSimCluster } from '@lolraft/raft-testkit';
+import { decodeValue, encodeCommand } from '@lolraft/raft-testkit/internal';
 import type { NodeName, RequestView } from '../../model.js';
 import { REGISTER } from '../recording/node-reader.js';
 import type { Recorder } from '../recording/recorder.js';

@@ -1,5 +1,6 @@
-import { decodeConfiguration, type Entry, EntryKind, type Member, type PeerMessage } from '@lolraft/raft-core';
-import { decodeCommand, describeCommand } from '@lolraft/raft-testkit';
+import { type Entry, EntryKind, type Member, type PeerMessage } from '@lolraft/raft-core';
+import { decodeConfiguration } from '@lolraft/raft-core/internal';
+import { decodeCommand, describeCommand } from '@lolraft/raft-testkit/internal';
 import type { EntryView, MessageView } from '../../model.js';
 
 type Description = Pick<MessageView, 'kind' | 'isResponse' | 'isRefusal' | 'text'>;

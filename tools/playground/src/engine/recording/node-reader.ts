@@ -1,4 +1,5 @@
-import { type Configuration, type ConsensusState, findMember, type GroupId, groupId } from '@lolraft/raft-core';
+import { type Configuration, type ConsensusState, type GroupId, groupId } from '@lolraft/raft-core';
+import { findMember } from '@lolraft/raft-core/internal';
 import type { BaseSimCluster, SimNode } from '@lolraft/raft-testkit';
 import type { EntryView } from '../../model.js';
 import { describeFailure } from '../live/failures.js';

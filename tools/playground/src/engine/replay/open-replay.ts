@@ -2,14 +2,12 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 import {
   decodeReplay,
   drawScenario,
-  MAX_REPLAY_BYTES,
-  packReplay,
   type Replay,
   type SeedResult,
   SimRandom,
   steadyScenario,
-  unpackReplay,
 } from '@lolraft/raft-testkit';
+import { MAX_REPLAY_BYTES, packReplay, unpackReplay } from '@lolraft/raft-testkit/internal';
 import { badLink, PlaygroundError } from '../errors.js';
 import type { ReplayLink, ReplaySource } from '../link.js';
 import type { Session } from '../session.js';

@@ -1,7 +1,7 @@
 import { GrpcStatus } from '../../grpc/status.js';
 import { withBackpressure } from '../../large-writes.js';
 import { WorkBudget, TimeSlicer } from '@lolraft/app/parts';
-import { decodeNamedLeases } from '@lolraft/kvs-client';
+import { decodeNamedLeases } from '@lolraft/kvs-client/internal';
 import type { AppSecurity, HttpCaller } from '@lolraft/cli/serve';
 import {
   type AccessRole,

@@ -1,5 +1,5 @@
 import type { PeerCertificate } from 'node:tls';
-import { namesOf } from '@lolraft/transport-kit';
+import { namesOf } from '@lolraft/transport-kit/internal';
 
 const COMMON_NAME = 'CN:';
 

@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import type { AccessRole } from '@lolraft/raft-core';
 import { randomBytes } from 'node:crypto';
 import { keyBytes, toKey } from '../../../machine/tree/keys.js';

@@ -1,5 +1,5 @@
 import { WorkBudget, type Stepwise } from '@lolraft/app/parts';
-import { invariant } from '@lolraft/raft-core';
+import { invariant } from '@lolraft/raft-core/internal';
 import { RevisionView } from '../../../machine/history/revision-view.js';
 import type { Store } from '../../../machine/state/store.js';
 import type { Version } from '../../../machine/tree/version.js';

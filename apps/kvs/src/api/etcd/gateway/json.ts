@@ -1,5 +1,5 @@
 import type { Stepwise } from '@lolraft/app/parts';
-import { plainBytes } from '@lolraft/proto-kit';
+import { plainBytes } from '@lolraft/proto-kit/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type Int64, shapes } from '../wire.js';
 

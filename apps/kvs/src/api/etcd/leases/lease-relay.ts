@@ -6,17 +6,10 @@
 //    repeated while the direct attempt lasts. A second renewal does no harm.
 // 2. The first success counts. Only the direct attempt reports a failure, so the relay never delays one.
 // 3. A relayed renewal is not relayed again. Each node on its way checks the caller as for a forwarded call.
-import { AnyClientTransport } from '@lolraft/cli';
+import { AnyClientTransport } from '@lolraft/cli/internal';
 import type { AppSecurity } from '@lolraft/cli/serve';
-import {
-  DEFAULT_HOST_LIMITS,
-  RaftError,
-  type RaftGroup,
-  systemClock,
-  UnavailableError,
-  waitFor,
-} from '@lolraft/raft-core';
-import { Forwarder } from '@lolraft/raft-core/internal';
+import { RaftError, type RaftGroup, systemClock, UnavailableError } from '@lolraft/raft-core';
+import { Forwarder, DEFAULT_HOST_LIMITS, waitFor } from '@lolraft/raft-core/internal';
 import type { Lessor } from '../../../service/local-store.js';
 import { EtcdError } from '../errors.js';
 import { LEASE_RELAY_SERVICE } from './relay-service.js';

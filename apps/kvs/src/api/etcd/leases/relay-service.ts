@@ -1,4 +1,4 @@
-import { LESSOR_METHODS } from '@lolraft/kvs-client';
+import { LESSOR_METHODS } from '@lolraft/kvs-client/internal';
 import type { MountedService } from '@lolraft/raft-core';
 import type { Lessor } from '../../../service/local-store.js';
 

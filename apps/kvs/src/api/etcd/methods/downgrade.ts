@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import { etcdError } from '../errors.js';
 import { proto } from '../wire.js';
 

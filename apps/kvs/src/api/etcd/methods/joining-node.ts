@@ -1,4 +1,4 @@
-import { AnyClientTransport } from '@lolraft/cli';
+import { AnyClientTransport } from '@lolraft/cli/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { DEFAULT_GROUP, type NodeId, UnavailableError } from '@lolraft/raft-core';
 import type { ClientTlsOptions } from '@lolraft/transport-kit';

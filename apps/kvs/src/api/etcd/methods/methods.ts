@@ -1,4 +1,4 @@
-import { singleKey } from '@lolraft/kvs-client';
+import { singleKey } from '@lolraft/kvs-client/internal';
 import { type MemberChange, type NodeId, type RaftGroup, RaftError } from '@lolraft/raft-core';
 import type { LocalStore } from '../../../service/local-store.js';
 import { checkNotInRepair } from '../../../service/repair.js';

@@ -1,5 +1,5 @@
 import { prefixEnd, type TxnRequest } from '@lolraft/kvs-client';
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import { GrpcStatus } from '../../grpc/status.js';
 import { boundsOf } from '../../../machine/tree/keys.js';
 import type { Call } from '../../call.js';

@@ -1,5 +1,5 @@
 import type { KeyValue, RangeRequest, RangeResult } from '@lolraft/kvs-client';
-import { type Scalars, scalars } from '@lolraft/proto-kit';
+import { type Scalars, scalars } from '@lolraft/proto-kit/internal';
 import { etcdError } from '../errors.js';
 import { proto } from '../wire.js';
 

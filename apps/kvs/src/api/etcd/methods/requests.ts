@@ -2,14 +2,14 @@ import {
   type Compare,
   type CompareTarget,
   type DeleteRangeRequest,
-  findTxnExcess,
   MAX_TXN_OPERATIONS,
   type Operation,
   type PutRequest,
   type Relation,
   type TxnRequest,
 } from '@lolraft/kvs-client';
-import { scalars } from '@lolraft/proto-kit';
+import { findTxnExcess } from '@lolraft/kvs-client/internal';
+import { scalars } from '@lolraft/proto-kit/internal';
 import { findConflict } from '../../../machine/state/conflicts.js';
 import { EtcdError, etcdError } from '../errors.js';
 import { nativeId } from '../leases/lease-ids.js';

@@ -1,4 +1,4 @@
-import { scalars } from '@lolraft/proto-kit';
+import { scalars } from '@lolraft/proto-kit/internal';
 import { type Bounds, boundsOf } from '../../../machine/tree/keys.js';
 import { WATCH_BYTES } from '../../../service/watch/stream-watch.js';
 import { BlockedWatches } from '../../../service/watch/blocked-watches.js';

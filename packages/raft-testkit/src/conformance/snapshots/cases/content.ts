@@ -1,4 +1,5 @@
-import { copyBytes, crc32c, type SnapshotName } from '@lolraft/raft-core';
+import { crc32c, type SnapshotName } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import type { ConformanceGroup } from '../../case.js';
 import { equal } from '../../checks.js';
 import { Random } from '../../random.js';

@@ -1,4 +1,5 @@
-import { copyBytes, groupId, MAX_NOTES_BYTES, type StoredGroup } from '@lolraft/raft-core';
+import { groupId, type StoredGroup } from '@lolraft/raft-core';
+import { copyBytes, MAX_NOTES_BYTES } from '@lolraft/raft-core/internal';
 import { check, equal, sameBytes } from '../../checks.js';
 import { testCase, type ConformanceGroup } from '../../case.js';
 import { entries, bootstrapWrite, GROUP } from '../samples.js';

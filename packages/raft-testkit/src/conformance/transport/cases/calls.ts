@@ -1,5 +1,4 @@
 import {
-  copyBytes,
   DeadlineExceededError,
   EntryTooLargeError,
   InvalidArgumentError,
@@ -13,6 +12,7 @@ import {
   type ServiceResponse,
   type SettingValue,
 } from '@lolraft/raft-core';
+import { copyBytes } from '@lolraft/raft-core/internal';
 import { check, equal } from '../../checks.js';
 import { markHandled, rejection } from '../waiting.js';
 import { pattern } from '../../../aids/bytes.js';

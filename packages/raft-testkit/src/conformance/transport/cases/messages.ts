@@ -1,11 +1,5 @@
-import {
-  classOf,
-  EntryBatch,
-  type EntryKind,
-  MAX_CHUNK_BYTES,
-  type PeerMessage,
-  type ReceivedMessage,
-} from '@lolraft/raft-core';
+import { classOf, EntryBatch, type EntryKind, type PeerMessage, type ReceivedMessage } from '@lolraft/raft-core';
+import { MAX_CHUNK_BYTES } from '@lolraft/raft-core/internal';
 import { check, equal, sameBytes } from '../../checks.js';
 import { pattern } from '../../../aids/bytes.js';
 import { append, chunk, EVERY_MESSAGE, heartbeat, offer, plain } from '../samples.js';

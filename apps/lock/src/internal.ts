@@ -1,0 +1,2 @@
+// Only for other packages of lol. These exports are not stable.
+export { decodeCommand, decodeResult, encodeQuery } from './machine/index.js';

@@ -1,0 +1,2 @@
+// Only for other packages of lol. These exports are not stable.
+export { formatNamed } from './formats.js';

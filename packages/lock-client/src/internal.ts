@@ -1,0 +1,20 @@
+// Only for other packages of lol. These exports are not stable.
+export {
+  LOCK_DESCRIPTORS,
+  lockErrorCode,
+  lockErrorDetails,
+  KIND_NAMES,
+  kindName,
+  kindNumber,
+  LOCK_METHODS,
+  LOCK_SERVICE,
+  SESSION_BYTES,
+  sessionBytes,
+  sessionHex,
+  requestTooLong,
+  MAX_KEPT_SESSIONS,
+  DEFAULT_LIST,
+  DEFAULT_NAMESPACE,
+  MAX_REQUEST_BYTES,
+  type LockMethod,
+} from './protocol/index.js';

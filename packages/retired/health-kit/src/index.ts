@@ -1,2 +1,0 @@
-/** @deprecated Import `@lolraft/node`. */
-export * from '@lolraft/node';

@@ -1,2 +1,0 @@
-/** @deprecated Import `@lolraft/cli/backup`. */
-export * from '@lolraft/cli/backup';

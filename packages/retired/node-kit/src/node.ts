@@ -1,2 +1,0 @@
-/** @deprecated Import `@lolraft/cli/node`. */
-export * from '@lolraft/cli/node';
