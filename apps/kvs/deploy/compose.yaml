@@ -8,9 +8,8 @@
 # Each node keeps its snapshots in its volume. For a bucket, add KVS_SNAPSHOTS and the KVS_S3_* settings to x-settings.
 x-node: &node
   image: kvs
-  build:
-    context: ../../..
-    dockerfile: apps/kvs/deploy/Dockerfile
+  # The image comes from the build of n1, never from a registry.
+  pull_policy: never
   # Also after the machine was started anew.
   restart: unless-stopped
   # More than --shutdown-timeout, which is 20 s.
@@ -41,6 +40,10 @@ x-settings: &settings
 services:
   n1:
     <<: *node
+    # Only one service builds. Compose runs all builds at once, and two builds of one tag collide.
+    build:
+      context: ../../..
+      dockerfile: apps/kvs/deploy/Dockerfile
     environment:
       <<: *settings
       KVS_ID: n1

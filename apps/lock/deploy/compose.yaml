@@ -8,9 +8,8 @@
 # 127.0.0.1:9461 to :9463.
 x-node: &node
   image: lock
-  build:
-    context: ../../..
-    dockerfile: apps/lock/deploy/Dockerfile
+  # The image comes from the build of n1, never from a registry.
+  pull_policy: never
   # Also after the machine was started anew.
   restart: unless-stopped
   # More than --shutdown-timeout, which is 20 s.
@@ -44,6 +43,10 @@ x-settings: &settings
 services:
   n1:
     <<: *node
+    # Only one service builds. Compose runs all builds at once, and two builds of one tag collide.
+    build:
+      context: ../../..
+      dockerfile: apps/lock/deploy/Dockerfile
     environment:
       <<: *settings
       LOCK_ID: n1

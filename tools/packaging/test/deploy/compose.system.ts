@@ -9,6 +9,8 @@ import { APPS } from './support/apps.js';
 
 interface Service {
   readonly environment: Readonly<Record<string, string>>;
+  readonly image: string;
+  readonly pull_policy?: string;
   readonly build?: { readonly context: string; readonly dockerfile: string };
   readonly ports: readonly string[];
   readonly volumes?: readonly string[];
@@ -84,6 +86,14 @@ for (const app of APPS)
 
     it('needs no image but the one that it builds', () => {
       expect(services).to.have.all.keys(...nodes.map(([id]) => id));
+      for (const [, service] of nodes) expect(service).to.include({ image: name, pull_policy: 'never' });
+    });
+
+    it('builds its image in one service, because concurrent builds of one tag collide', () => {
+      const builds = Object.values(services).flatMap(({ build }) => build ?? []);
+      expect(builds).to.have.length(1);
+      for (const { context, dockerfile } of builds)
+        expect(existsSync(path.join(app.folder, context, dockerfile))).to.equal(true);
     });
 
     it('runs its nodes on any architecture, and restarts them after a reboot', () => {
@@ -91,10 +101,8 @@ for (const app of APPS)
         expect({ platform, restart }).to.deep.equal({ platform: undefined, restart: 'unless-stopped' });
     });
 
-    it('refers only to existing files, volumes and services, and checks readiness', () => {
-      for (const [, { build, volumes: mounted = [], depends_on = {}, healthcheck, stop_grace_period }] of nodes) {
-        const context = path.join(app.folder, build?.context ?? 'none');
-        expect(existsSync(path.join(context, build?.dockerfile ?? 'none'))).to.equal(true);
+    it('refers only to existing volumes and services, and checks readiness', () => {
+      for (const [, { volumes: mounted = [], depends_on = {}, healthcheck, stop_grace_period }] of nodes) {
         for (const mount of mounted) expect(volumes).to.have.property(mount.split(':')[0] ?? '');
         for (const service of Object.keys(depends_on)) expect(services).to.have.property(service);
         expect(healthcheck?.test).to.deep.equal(['CMD', name, 'health', 'readyz']);
