@@ -50,6 +50,15 @@ function read(text: string): { readonly entries: readonly (readonly [string, str
   return { entries, problems };
 }
 
+describe('every systemd unit', () => {
+  it('restarts a process that a reload has ended during its start', () => {
+    const manual = readFileSync(path.join(root, 'docs/first-cluster.md'), 'utf8');
+    const [documented = ''] = /^\[Unit\]$[^`]+/m.exec(manual) ?? [];
+    for (const unit of [documented, ...APPS.map((app) => app.file(`systemd/${app.name}.service`))])
+      expect(read(unit).entries).to.deep.include(['RestartForceExitStatus', 'SIGHUP']);
+  });
+});
+
 for (const app of APPS)
   describe(`the systemd unit of ${app.name}`, () => {
     const { name, systemName } = app;
