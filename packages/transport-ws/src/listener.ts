@@ -12,6 +12,7 @@ import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type ServerOptions as WebSocketServerOptions } from 'ws';
 import { PATH, SUBPROTOCOL } from './address.js';
+import { httpRefusal } from './http-refusal.js';
 import { type Mount, MountedServer } from './mount/mounted-server.js';
 import { OwnServer } from './own-server.js';
 import type { UpgradeEvents, UpgradeSource } from './upgrade-source.js';
@@ -47,9 +48,7 @@ export class Listener implements CarrierListener {
       onUpgrade: (...upgrade) => this.#onUpgrade(...upgrade),
     };
     this.#source = mount === undefined ? new OwnServer(context, events) : new MountedServer(mount, context, events);
-    this.#webSockets.on('wsClientError', (error, socket, request) =>
-      this.#reject(request, socket, 400, 'Bad Request', error.message),
-    );
+    this.#webSockets.on('wsClientError', (error, socket, request) => this.#reject(request, socket, 400, error.message));
   }
 
   listen(): Promise<number> {
@@ -87,14 +86,14 @@ export class Listener implements CarrierListener {
     const { origin } = request.headers;
     const offered = (request.headers['sec-websocket-protocol'] ?? '').split(',').map((each) => each.trim());
     if (refusal !== undefined) {
-      this.#reject(request, socket, 403, 'Forbidden', refusal);
+      this.#reject(request, socket, 403, refusal);
     } else if (request.url !== PATH) {
-      this.#reject(request, socket, 404, 'Not Found', `expected path ${PATH}`);
+      this.#reject(request, socket, 404, `expected path ${PATH}`);
     } else if (origin !== undefined && !this.#origins.includes(origin)) {
       // Otherwise, any web page could reach a node on loopback.
-      this.#reject(request, socket, 403, 'Forbidden', 'the Origin is not allowed');
+      this.#reject(request, socket, 403, 'the Origin is not allowed');
     } else if (!offered.includes(SUBPROTOCOL)) {
-      this.#reject(request, socket, 400, 'Bad Request', `expected subprotocol ${SUBPROTOCOL}`);
+      this.#reject(request, socket, 400, `expected subprotocol ${SUBPROTOCOL}`);
     } else {
       this.#webSockets.handleUpgrade(request, socket, head, (ws) => {
         const channel = new WsChannel(ws, socket, remoteOf(socket));
@@ -104,18 +103,14 @@ export class Listener implements CarrierListener {
     }
   }
 
-  #reject(request: IncomingMessage, socket: Duplex, status: number, title: string, message: string): void {
+  #reject(request: IncomingMessage, socket: Duplex, status: number, message: string): void {
     this.#context.onRefused(
       status === 403 ? message : `not an upgrade to ${SUBPROTOCOL}: ${message}`,
       remoteOf(request.socket),
     );
-    const body = `${message}\n`;
     socket.once('finish', () => socket.destroy());
     socket.once('error', () => socket.destroy());
-    socket.end(
-      `HTTP/1.1 ${String(status)} ${title}\r\nConnection: close\r\nContent-Type: text/plain\r\n` +
-        `Content-Length: ${String(Buffer.byteLength(body))}\r\n\r\n${body}`,
-    );
+    socket.end(httpRefusal(status, message));
   }
 
   close(): Promise<void> {

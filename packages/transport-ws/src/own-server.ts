@@ -6,15 +6,22 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import type { AddressInfo, Socket } from 'node:net';
 import { PATH, SUBPROTOCOL } from './address.js';
+import { httpRefusal } from './http-refusal.js';
 import type { UpgradeEvents, UpgradeSource } from './upgrade-source.js';
 
-const MAX_HEADER_BYTES = 8 * 1024;
+/** @limit Bytes of the headers of a WebSocket's upgrade request, with its cookies. More get the status 431. */
+const MAX_HEADER_BYTES = 16 * 1024;
+/** How long a refused connection stays open. Closing it with unread input resets it, which may lose the response. */
+const LINGER_MS = 500;
+/** The parser's errors for another protocol, such as TLS or HTTP/2, whose clients cannot read a response. */
+const OTHER_PROTOCOL = new Set(['HPE_INVALID_METHOD', 'HPE_PAUSED_H2_UPGRADE']);
 
 /** The transport's own HTTP or HTTPS server, which serves only upgrades. */
 export class OwnServer implements UpgradeSource {
   readonly #context: ListenerContext;
   readonly #server: Server;
   readonly #tlsServer: TlsServer | undefined;
+  readonly #refused = new WeakSet<Socket>();
 
   constructor(context: ListenerContext, events: UpgradeEvents) {
     this.#context = context;
@@ -59,11 +66,22 @@ export class OwnServer implements UpgradeSource {
     response.end(`This is a lol node: connect a WebSocket to ${PATH} with subprotocol ${SUBPROTOCOL}.\n`);
   }
 
-  #onClientError(error: Error, socket: Socket): void {
+  #onClientError({ code = '', message }: NodeJS.ErrnoException, socket: Socket): void {
+    // The parser fails again for each further chunk of a refused request.
+    if (this.#refused.has(socket)) return;
     // Report malformed requests, but not port scans or reset connections.
-    if (!('code' in error) || error.code !== 'ECONNRESET')
-      this.#context.onRefused(`malformed request: ${error.message}`, remoteOf(socket));
-    socket.destroy();
+    if (code !== 'ECONNRESET') this.#context.onRefused(`malformed request: ${message}`, remoteOf(socket));
+    if (!code.startsWith('HPE_') || OTHER_PROTOCOL.has(code) || !socket.writable) {
+      socket.destroy();
+      return;
+    }
+    this.#refused.add(socket);
+    socket.end(
+      code === 'HPE_HEADER_OVERFLOW'
+        ? httpRefusal(431, `the URL and headers are over ${String(MAX_HEADER_BYTES)} bytes`)
+        : httpRefusal(400, 'the request is not valid HTTP'),
+    );
+    setTimeout(() => socket.destroy(), LINGER_MS).unref();
   }
 
   /** Stops listening; resolves when the port is free and every connection that came through it has ended. */

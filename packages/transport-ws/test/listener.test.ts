@@ -90,6 +90,38 @@ describe('listener', () => {
     raw.ws.terminate();
   });
 
+  it('upgrades a request with 15 KiB of cookies', async () => {
+    const node = await start();
+    const raw = await Raw.open(node.address, { headers: { Cookie: `login=${'x'.repeat(15 * 1024)}` } });
+    expect(raw.ws.readyState).to.equal(WebSocket.OPEN);
+    raw.ws.terminate();
+  });
+
+  for (const kibibytes of [17, 1024])
+    it(`responds to ${kibibytes} KiB of headers with 431, and reports that once`, async () => {
+      const node = await start();
+      const response = await get(node.port, '/lol', { ...UPGRADE, Cookie: 'x'.repeat(kibibytes * 1024) });
+      expect(response).to.include({ status: 431, body: 'the URL and headers are over 16384 bytes\n' });
+      expect(node.refused).to.have.length(1);
+    });
+
+  it('responds to invalid HTTP with 400, and closes the connection even if the client does not', async () => {
+    const node = await start({ timings: { handshakeTimeout: 600_000 } });
+    const socket = connect({ port: node.port, host: '127.0.0.1', allowHalfOpen: true });
+    sockets.push(socket);
+    let response = '';
+    socket.on('data', (chunk) => (response += String(chunk))).on('error', () => undefined);
+    socket.write('GET /lol HTTP/1.1\r\nno colon\r\n');
+    await until(() => socket.readableEnded, 'the response is complete');
+    expect(response).to.match(/^HTTP\/1\.1 400 Bad Request\r\n[^]*\r\n\r\nthe request is not valid HTTP\n$/);
+    // Only a write shows that the other side has closed.
+    await until(() => {
+      socket.write('x');
+      return socket.destroyed;
+    }, 'the connection is closed');
+    expect(node.refused).to.have.length(1);
+  });
+
   it('survives non-HTTP input and endless headers', async () => {
     const node = await start();
     const noise = dial(node);
