@@ -1,7 +1,6 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
-  chmodSync,
   cpSync,
   mkdirSync,
   mkdtempSync,
@@ -10,7 +9,6 @@ import {
   rmSync,
   statSync,
   symlinkSync,
-  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -72,20 +70,12 @@ describe('a client command', function () {
       const folder = path.join(root, 'apps', app);
       const files = loaded.filter((name) => path.isAbsolute(name)).map((name) => path.relative(folder, name));
       const bundle = 'dist/program/client.cjs';
-      expect([...new Set([...files, bundle])]).to.have.members([`bin/${app}.cjs`, 'dist/program/start.cjs', bundle]);
+      expect([...new Set(files)]).to.have.members([`bin/${app}.cjs`, 'dist/program/start.cjs', bundle]);
       expect(loaded).to.include('NativeModule http');
       expect(loaded.filter((name) => HEAVY.includes(name))).to.deep.equal([]);
       expect(statSync(path.join(folder, bundle)).size).to.be.below(MAX_BYTES);
     });
 });
-
-const REPORT_REJECTED = `const vm = require('node:vm');
-vm.Script = class extends vm.Script {
-  constructor(...args) {
-    super(...args);
-    console.error('rejected:', this.cachedDataRejected);
-  }
-};`;
 
 /** Prints each use of locale data, whose first load takes several percent of a server's start. */
 const REPORT_LOCALES = `Intl.Collator = Intl.NumberFormat = Number.prototype.toLocaleString = function () {
@@ -105,7 +95,7 @@ describe('a command', function () {
       cpSync(path.join(root, app), path.join(folder, app), {
         recursive: true,
         preserveTimestamps: true,
-        filter: (name) => !name.endsWith('node_modules') && !name.endsWith('-serve'),
+        filter: (name) => !name.endsWith('node_modules'),
       });
   });
   after(() => {
@@ -143,47 +133,21 @@ describe('a command', function () {
     expect(error).to.include({ code: 1 }).and.to.have.property('stderr').that.includes('run "npm run build"');
   });
 
-  it('keeps the compiled code of an installed package in a private folder, and uses only intact code', async () => {
+  it('runs the bundle of an installed package, and writes nothing into the home folder', async () => {
     const home = mkdtempSync(path.join(folder, 'home-'));
     const app = path.join(home, 'raftctl');
     for (const name of ['bin', 'package.json', 'dist/program'])
       cpSync(path.join(root, 'apps/raftctl', name), path.join(app, name), { recursive: true });
-    const reporter = path.join(home, 'tell.cjs');
-    writeFileSync(reporter, REPORT_REJECTED);
-    const args = ['--require', reporter, path.join(app, 'bin/raftctl.cjs'), '--version'];
-    const version = (env = {}) => run(process.execPath, args, { env: { HOME: home, ...env } });
-    const [WITHOUT_CODE, WITH_CODE] = ['rejected: undefined\n', 'rejected: false\n'];
-    expect((await version()).stderr).to.equal(WITHOUT_CODE);
-    expect((await version()).stderr).to.equal(WITH_CODE);
-    const cache = path.join(home, '.cache/lolraft');
-    expect(statSync(cache).mode & 0o777).to.equal(0o700);
-
-    const file = path.join(cache, String(readdirSync(cache)[0]));
-    writeFileSync(file, readFileSync(file).fill(0, 10_000, 20_000));
-    expect((await version()).stderr).to.equal(WITHOUT_CODE);
-
-    // An upgrade may keep the length of a bundle, and npm gives all files one date.
-    const bundle = path.join(app, 'dist/program/client.cjs');
-    const { atime, mtime } = statSync(bundle);
-    writeFileSync(bundle, readFileSync(bundle, 'utf8').replace('.version(FULL_VERSION)', ".version('0123456789')"));
-    utimesSync(bundle, atime, mtime);
-    expect(await version()).to.include({ stdout: '0123456789\n', stderr: WITHOUT_CODE });
-    expect(readdirSync(cache)).to.have.length(1);
-
-    expect((await version({ NODE_DISABLE_COMPILE_CACHE: '1' })).stderr).to.equal('');
-    chmodSync(cache, 0o777);
-    expect((await version()).stderr).to.equal('');
+    const args = [path.join(app, 'bin/raftctl.cjs'), '--version'];
+    const { stdout } = await run(process.execPath, args, { env: { HOME: home } });
+    expect(stdout).to.match(/^\d+\.\d+\.\d+/);
+    expect(readdirSync(home)).to.deep.equal(['raftctl']);
   });
 
-  it('saves the V8 code cache for the next start, even in a node that never exits', async () => {
+  it('starts a node without loading locale data', async () => {
     const [port] = await freePorts(1);
-    const app = path.join(folder, 'apps/kvs');
     const members = ['--id', 'n1', '--members', `n1=ws://127.0.0.1:${port}`, '--data-dir', path.join(folder, 'data')];
-    const serve = [path.join(app, 'bin/kvs.cjs'), 'serve', ...members];
-    const isKept = (): boolean => readdirSync(path.join(app, 'dist/local')).some((name) => name.endsWith('-serve'));
-    // This compiles too little of a server.
-    await run(process.execPath, [...serve, '--check-config']);
-    expect(isKept()).to.equal(false);
+    const serve = [path.join(folder, 'apps/kvs/bin/kvs.cjs'), 'serve', ...members];
     const locales = path.join(folder, 'locales.cjs');
     writeFileSync(locales, REPORT_LOCALES);
     const node = spawn(process.execPath, ['--require', locales, ...serve]);
@@ -191,17 +155,12 @@ describe('a command', function () {
     for (const stream of [node.stdout, node.stderr]) stream.on('data', (text) => (output += String(text)));
     const ended = once(node, 'exit');
     try {
-      await until(() => isKept() && output.includes('"ready"'), 'the compiled code');
+      await until(() => output.includes('"ready"'), 'the node is ready');
       expect(node.exitCode).to.equal(null);
       expect(output).not.to.include('locale data');
     } finally {
       node.kill('SIGKILL');
       await ended;
     }
-    // V8 rejects cached code made with other flags, and a node changes a flag after it starts.
-    const reporter = path.join(folder, 'tell.cjs');
-    writeFileSync(reporter, REPORT_REJECTED);
-    const again = [...serve, '--check-config'];
-    expect((await run(process.execPath, ['--require', reporter, ...again])).stderr).to.equal('rejected: false\n');
   });
 });

@@ -72,7 +72,7 @@ export interface StartTime {
 export async function startTimes(cluster: Cluster, times: number): Promise<StartTime[]> {
   await agreedLeader(cluster);
   const all = programs(cluster);
-  // The first run fills the code cache.
+  // The first run fills the system's file cache.
   for (const program of all) runOnce(program);
   for (let n = 1; n <= times; n++) {
     for (const program of all) {
