@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from 'chai';
 import { Copy, DockerfileParser, From, type Instruction, Keyword } from 'dockerfile-ast';
@@ -28,6 +28,16 @@ function problemsOf(text: string): string[] {
   }
   return problems;
 }
+
+describe('every Dockerfile', () => {
+  it('builds and runs on Node 24', () => {
+    const starter = readFileSync(path.join(root, 'starter/Dockerfile'), 'utf8');
+    for (const text of [starter, ...APPS.map((app) => app.file('Dockerfile'))]) {
+      const stages = DockerfileParser.parse(text).getFROMs();
+      expect(stages.map((from) => from.getImage()?.split('-')[0])).to.deep.equal(['node:24', 'node:24']);
+    }
+  });
+});
 
 for (const app of APPS)
   describe(`the Dockerfile of ${app.name}`, () => {
