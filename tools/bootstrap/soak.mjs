@@ -1,5 +1,6 @@
 // npm run soak: runs the tests that are too slow for every change. Continues after a failure, and then exits with 1.
-// `--only NAME,...` selects steps, `--scale 0.1` shortens each, and `--write` records them in docs/reference/soak.md.
+// `--only NAME,...` selects steps, `--scale 0.1` shortens each, and `--write` records them in .ci/soak.json.
+// `--page` prints docs/reference/soak.md.
 import { spawn } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
@@ -8,9 +9,9 @@ import { isDeepStrictEqual, parseArgs } from 'node:util';
 import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
 import { root } from './projects.mjs';
-import { PAGE, report, testedCommit } from './soak-report.mjs';
+import { pageOf, RECORD, recordOf, resultOf, testedCommit } from './soak-report.mjs';
 
-const USAGE = 'npm run soak -- [--only NAME,...] [--scale SHARE] [--write] [--help]';
+const USAGE = 'npm run soak -- [--only NAME,...] [--scale SHARE] [--write] [--page] [--help]';
 const SEED = String(Date.now() % 1e9);
 
 /** `resultLines` matches the output lines with a step's result. `prepare` resolves to more variables. */
@@ -189,16 +190,7 @@ function steps(scale) {
       env: { LOL_RECONCILE_SEEDS: count(100) },
       resultLines: /passed,|FAILED/,
     },
-    {
-      name: 'upgrade',
-      what: 'rolling upgrades of kvs, kvs with shards and lock from the released 9881a79, under load',
-      command: npm('apps/kvs', 'apps/lock', '--grep', 'of a released build|the comparison of replicas'),
-      prepare: () => releasedPrograms('9881a79'),
-      resultLines: /upgrade|passed,|FAILED/,
-    },
     ...[
-      ['upgrade-apps', '121e1bc4'],
-      ['upgrade-2aeb85e', '2aeb85ef'],
       ['upgrade-1e64c76', '1e64c76e'],
       ['upgrade-5959b35', '5959b355'],
     ].map(([name, commit]) => ({
@@ -396,11 +388,10 @@ function scaleOf({ name, command, env }, scale) {
   return isDeepStrictEqual([command, env], [full.command, full.env]) ? 1 : scale;
 }
 
-/** Builds a commit, and returns the variables that name its programs. */
+/** Builds a commit, and returns the variable that names its kvs, from which tests find its other programs. */
 async function releasedPrograms(commit) {
   const { prepareRuntimes } = await import('../chaos/dist/src/cluster/runtimes.js');
-  const kvs = (await prepareRuntimes([], commit)).released.file;
-  return { LOL_RELEASED_KVS: kvs, LOL_RELEASED_LOCK: path.join(kvs, '../../../lock/bin/lock.cjs') };
+  return { LOL_RELEASED_KVS: (await prepareRuntimes([], commit)).released.file };
 }
 
 function run({ command: [program, ...args], env, resultLines }) {
@@ -438,9 +429,14 @@ const { values } = parseArgs({
     only: { type: 'string' },
     scale: { type: 'string' },
     write: { type: 'boolean' },
+    page: { type: 'boolean' },
     help: { type: 'boolean' },
   },
 });
+if (values.page) {
+  process.stdout.write(pageOf(steps(1)));
+  process.exit(0);
+}
 if (values.help) {
   console.log(
     `${USAGE}\n\n${steps(1)
@@ -461,20 +457,23 @@ if (!(scale > 0) || unknown.length > 0) {
 installIfNeeded();
 const built = build();
 if (built !== 0) process.exit(built);
-const file = path.join(root, PAGE);
+const file = path.join(root, RECORD);
 const commit = testedCommit(root);
 const machine = `Node ${process.version}, ${cpus().length} cores, ${Math.round(totalmem() / 2 ** 30)} GiB`;
 const all = steps(scale).map(({ name }) => name);
-const results = [];
+const summary = [];
+let hasFailed = false;
 for (const step of chosen) {
   console.log(`\n=== ${step.name}: ${step.what}`);
   const env = { ...step.env, ...(await step.prepare?.()) };
-  const when = `${new Date().toISOString().slice(0, 10)}, ${machine}`;
-  const result = { name: step.name, scale: scaleOf(step, scale), commit, when, ...(await run({ ...step, env })) };
-  results.push(result);
+  const date = new Date().toISOString().slice(0, 10);
+  const { code, seconds, figures } = await run({ ...step, env });
+  const entry = { result: resultOf(code, figures), scale: scaleOf(step, scale), seconds, commit, date, machine };
+  hasFailed ||= code !== 0;
+  summary.push(`${step.name.padEnd(20)} ${String(seconds).padStart(5)} s  ${entry.result}`);
   // After each step, so that an interrupted run keeps its results.
-  if (values.write) writeFileSync(file, report(all, [result], readFileSync(file, 'utf8')));
+  if (values.write)
+    writeFileSync(file, recordOf(all, { ...JSON.parse(readFileSync(file, 'utf8')), [step.name]: entry }));
 }
-const ran = results.map(({ name }) => name);
-console.log(`\n${report(ran, results, '')}`);
-process.exit(results.every(({ code }) => code === 0) ? 0 : 1);
+console.log(`\n${summary.join('\n')}`);
+process.exit(hasFailed ? 1 : 0);

@@ -28,7 +28,7 @@ const NEEDS_FULL_RUN = [
     reason: 'the runner has changed',
     pattern: /^(\.ci\/run$|\.mocharc\.cjs$|package\.json$|tools\/bootstrap\/(ci\/|runner\/|(test|projects)\.mjs$))/,
   },
-  { reason: 'a release has new results of the long tests', pattern: /^docs\/reference\/soak\.md$/ },
+  { reason: 'a release has new results of the long tests', pattern: /^\.ci\/soak\.json$/ },
 ];
 
 /** @type {(repo: string, ...args: string[]) => string} */

@@ -51,7 +51,7 @@ describe('the changes since the last full run of CI', () => {
     'tools/bootstrap/test.mjs',
     'tools/bootstrap/runner/run.mjs',
     'tools/bootstrap/ci/select.mjs',
-    'docs/reference/soak.md',
+    '.ci/soak.json',
   ])
     it(`need a full run after a change of ${file}`, () => {
       repo.write({ [file]: 'changed' });
