@@ -60,10 +60,11 @@ for (const storage of STORAGE_NAMES)
       for (const id of ['n1', 'n3']) await rm(path.join(folder, id), { recursive: true });
       const logLengths = cluster.nodes.map(({ id }) => cluster.log(id).length);
       await Promise.all(cluster.nodes.map(({ id }) => cluster.launch(id)));
+      // An empty node that finds n2 at its start joins that cluster, and does not campaign.
+      const hasTried = /"role":"preCandidate"|waits to be added/;
       await until(
-        () =>
-          cluster.nodes.every(({ id }, i) => cluster.log(id).slice(logLengths[i]).includes('"role":"preCandidate"')),
-        'each has asked the others for their votes',
+        () => cluster.nodes.every(({ id }, i) => hasTried.test(cluster.log(id).slice(logLengths[i]))),
+        'each has asked the others for their votes, or waits to be added',
       );
       for (const { id } of cluster.nodes) expect((await cluster.status(id))?.role, id).to.not.equal('leader');
       await Promise.all(cluster.nodes.map(({ id }) => cluster.kill(id)));

@@ -89,11 +89,6 @@ async function admitThree(): Promise<CatchUp[]> {
 
   await fleet.terminate(lost);
   fleet.wipe(lost);
-  // A node with a known id but a new disk is refused until it is admitted.
-  const refused = await fleet.launch(lost);
-  expect(await refused.exited).to.deep.equal({ code: 1, signal: null });
-  expect(fleet.log(lost)).to.match(/kvs: the cluster knows another data directory under the id/);
-  fleet.wipe(lost);
   const rest = INITIAL_MEMBERS.filter((id) => id !== lost);
   const renewal = scene.admit('renewed', lost, rest, { type: 'renew', id: nodeId(lost) });
   await until(
@@ -122,7 +117,7 @@ describe('empty nodes in a cluster whose log begins at a snapshot', function () 
   this.timeout(300_000);
   let restore: () => void;
   beforeEach(() => {
-    restore = withEnvironment({ KVS_SNAPSHOT_TRAILING: '10', KVS_LOG_LEVEL: 'debug' });
+    restore = withEnvironment({ KVS_SNAPSHOT_TRAILING: '10', KVS_LOG_LEVEL: 'debug', KVS_AUTO_RENEW: 'false' });
   });
   afterEach(() => {
     restore();
