@@ -1,6 +1,7 @@
 // Scenarios about a cluster's versions, members and groups, and about the queues of lock.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
+import { CLUSTER_VERSION } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import type { Cluster, NodeStatus } from './cluster.js';
 import { listShards } from './list-shards.js';
@@ -37,15 +38,16 @@ async function versionOf(cluster: Cluster, group = 'main'): Promise<number> {
   return Math.max(...(await cluster.statuses(group)).map(({ clusterVersion }) => clusterVersion));
 }
 
-/** Checks the versions, and that a raise to the highest one changes no data. */
-function hasVersions(service: Service, assertVersions: (cluster: Cluster) => Promise<void>) {
+/** Checks that each group has got the floor, and that a raise to the highest version changes no data. */
+function hasVersions(service: Service) {
   return async (cluster: Cluster): Promise<void> => {
-    await assertVersions(cluster);
+    const groups = service.isSharded ? await shardsOf(cluster) : ['main'];
+    for (const group of groups)
+      await until(async () => (await versionOf(cluster, group)) === CLUSTER_VERSION, `${group} has the floor`);
     const contents = await service.contents(cluster);
     await cluster.run('raftctl', ['cluster-version', 'raise', '--yes']);
     const [status] = await cluster.statuses();
-    for (const group of service.isSharded ? await shardsOf(cluster) : ['main'])
-      assert.equal(await versionOf(cluster, group), status?.build?.versions.max);
+    for (const group of groups) assert.equal(await versionOf(cluster, group), status?.build?.versions.max);
     assert.equal(await service.contents(cluster), contents);
   };
 }
@@ -65,7 +67,7 @@ function lockAtVersion1(): Scenario {
       await assertVersion(cluster);
       await cluster.stop();
     },
-    check: { title: 'keeps its locks in a raise from version 1', run: hasVersions(service, assertVersion) },
+    check: { title: 'keeps its locks in a raise from version 1', run: hasVersions(service) },
   };
 }
 
@@ -87,7 +89,7 @@ function shardVersions(): Scenario {
       await assertVersions(cluster);
       await cluster.stop();
     },
-    check: { title: 'keeps its keys in a raise from versions 6 and 10', run: hasVersions(service, assertVersions) },
+    check: { title: 'keeps its keys in a raise from versions 6 and 10', run: hasVersions(service) },
   };
 }
 

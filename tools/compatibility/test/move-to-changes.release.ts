@@ -55,13 +55,18 @@ describe(`a declared app of ${RELEASE}`, function () {
       const operate = async () => {
         await progress('n1');
         await withKey();
-        await rollOut('calls');
+        // That release lacks the floor, so only a full stop upgrades it.
+        await cluster.restart('n1', commandOf('n1', 'new'));
+        await until(() => cluster.log('n1').includes('Stop all nodes'), 'n1 refuses the others');
+        await progress('n2');
+        for (const id of IDS) await cluster.node(id).process?.stop(id === 'n2' ? 'SIGKILL' : 'SIGTERM');
+        await Promise.all(IDS.map((id) => cluster.start(id, commandOf(id, 'new'))));
+        await progress('n1');
         await withKey();
-        expect((await app.client.status()).clusterVersion).to.equal(7);
+        expect((await app.client.status()).clusterVersion).to.equal(10);
         await rollOut('moving');
         await until(async () => (await app.status()).migrations !== undefined, 'the app replicates changes');
         for (const id of IDS) await progress(id);
-        expect((await app.client.status()).clusterVersion).to.equal(9);
         await withKey();
         expect((await app.client.status()).clusterVersion).to.equal(10);
         expect((await raftctl('compact', '--no-erase')).stdout).to.include('from 2 on');

@@ -1,5 +1,4 @@
 import { rejects } from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { makeLeader, ProcessCluster, prepareSqlite, until } from '@lolraft/tool-process-kit';
@@ -12,16 +11,17 @@ import { calls, IDS, installRolling } from './support/rolling.js';
 const KVS = process.env['LOL_RELEASED_KVS'];
 const RELEASED = path.join(KVS ?? '', '../../../..');
 
-/** The kinds of `fixtures/programs/rolling.mjs` that the released build has, each with its mode. */
-function variants(): [kind: string, mode: string][] {
-  const manifest = KVS === undefined ? '' : readFileSync(path.join(RELEASED, 'packages/lolraft/package.json'), 'utf8');
-  const modes = /"version": "0\.[12]\./.test(manifest) ? ['calls'] : ['calls', 'changes'];
-  const kinds = modes.flatMap((mode) => ['memory', 'SQLite'].map((kind): [string, string] => [kind, mode]));
-  return [...kinds, ['random', 'calls']];
-}
+/** The kinds of `fixtures/programs/rolling.mjs`, each with its mode. */
+const VARIANTS = [
+  ['memory', 'calls'],
+  ['SQLite', 'calls'],
+  ['memory', 'changes'],
+  ['SQLite', 'changes'],
+  ['random', 'calls'],
+] as const;
 
 (KVS === undefined ? describe.skip : describe)('a declared app on a mix of the released build and this one', () => {
-  for (const [kind, mode] of variants())
+  for (const [kind, mode] of VARIANTS)
     it(
       kind === 'random' ? 'serves on all nodes if it is not deterministic' : `raises no alarm in ${kind}, with ${mode}`,
       async () => {
@@ -51,27 +51,26 @@ function variants(): [kind: string, mode: string][] {
           await makeLeader(app.client, id as never);
           await progress(id);
         };
-        const withKey = (timeout: number) => app.commands.add(-1, { idempotencyKey: 'once', timeout });
+        const withKey = () => app.commands.add(-1, { idempotencyKey: 'once' });
+        const version = async () => (await app.client.status()).clusterVersion;
         const operate = async () => {
           await progress('n3');
-          const releasedMax = (await app.client.status()).build?.versions.max ?? 0;
-          const hasKeys = releasedMax >= 7;
-          if (!hasKeys) await rejects(withKey(120_000), { code: 'INVALID_ARGUMENT', outcome: 'not_applied' });
+          expect(await version()).to.be.below(10);
           await deploy('n1', 'new', 'SIGTERM');
-          if (!hasKeys) await rejects(withKey(3_000), { appCode: 'VERSION_PENDING' });
-          if (releasedMax < 8) await rejects(app.client.raiseClusterVersion(8), { code: 'CLUSTER_VERSION' });
+          expect(await version()).to.equal(10);
+          await withKey();
+          await rejects(app.client.raiseClusterVersion(11), { code: 'CLUSTER_VERSION' });
           await deploy('n2', 'new', 'SIGKILL');
           await deploy('n1', 'old', 'SIGKILL');
           await deploy('n3', 'new', 'SIGTERM');
           await deploy('n1', 'new', 'SIGTERM');
-          // The first idempotency key raises the cluster version to 7, or to 10 if such a build created the cluster.
-          await withKey(120_000);
-          expect((await app.client.status()).clusterVersion).to.equal(releasedMax >= 10 ? 10 : 7);
+          await withKey();
           // All members have run this build, and the way back is still open.
-          for (const build of hasKeys ? ['old', 'new'] : []) await deploy('n3', build, 'SIGTERM');
-          await app.client.raiseClusterVersion(10);
+          for (const build of ['old', 'new']) await deploy('n3', build, 'SIGTERM');
+          expect(await version()).to.equal(10);
+          await app.client.raiseClusterVersion(11);
           await deploy('n2', 'new', 'SIGKILL');
-          await withKey(120_000);
+          await withKey();
         };
         await Promise.all([operate().finally(() => (isOver = true)), write(), write(), write()]);
 

@@ -140,7 +140,7 @@ describe('raftctl and a declared app', function () {
       };
       await using restored = await open('x', 0, scratch);
       expect(await restored.queries.payments()).to.deep.equal([{ cents: 100 + fees[odd.id]! }]);
-      expect(restored.raft.status().clusterVersion).to.equal(7);
+      expect(restored.raft.status().clusterVersion).to.equal(11);
     } finally {
       await Promise.all(nodes.map((node) => node.close()));
     }

@@ -16,7 +16,7 @@ async function create<N extends Parameters<typeof cluster.adopt>[0]>(run: (id: s
   return (await starting)[0] as N;
 }
 
-describe('an app whose cluster raftctl init has raised', function () {
+describe('an app whose cluster raftctl init has begun at the highest version', function () {
   this.timeout(120_000);
   useCluster();
 
@@ -46,7 +46,7 @@ describe('an app whose cluster raftctl init has raised', function () {
     expect(await cluster.adopt(await run('n1')).write(3)).to.equal(5);
   });
 
-  it('works with shards, whose directory is raised too', async () => {
+  it('works with shards, whose directory has that version too', async () => {
     const counts = defineApp({
       name: 'counts',
       state: () => ({ rows: new Table<string, number>() }),

@@ -1,9 +1,11 @@
+import { execFile } from 'node:child_process';
 import { copyFileSync, mkdirSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { RaftClient } from '@lolraft/raft-client';
 import { nodeId } from '@lolraft/raft-core';
-import { type Command, ProcessCluster, until } from '@lolraft/tool-process-kit';
+import { type Command, makeLeader, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -13,6 +15,14 @@ import { KINDS } from './runbooks/kinds.js';
 const KVS = process.env['LOL_RELEASED_KVS'];
 const BUILDS = { old: path.join(KVS ?? '', '../../../..'), new: path.join(import.meta.dirname, '../../../..') };
 const SERVERS = { kvs: ['kvs'], 'kvs with shards': ['kvs', '--shards', '4'], lock: ['lock'], 'app with shards': [] };
+/** Each kind with the cluster version of its first group. The released build reaches 10 only by a raise. */
+const CASES = [
+  ['lock', 1],
+  ['kvs', 6],
+  ['kvs', 10],
+  ['kvs with shards', undefined],
+  ['app with shards', undefined],
+] as const;
 /** The released build composes its host. This one uses `start`, with the id of that cluster. */
 const SHARD_HOST = `
   import { readFileSync, writeFileSync } from 'node:fs';
@@ -35,8 +45,9 @@ const SHARD_HOST = `
   console.log('{"msg":"ready"}');`;
 
 (KVS === undefined ? describe.skip : describe)('a rolling upgrade from the released build, with a rollback', () => {
-  for (const [kind, [program, ...flags]] of Object.entries(SERVERS))
-    it(`keeps each write of ${kind}`, async () => {
+  for (const [kind, from] of CASES)
+    it(`keeps each write of ${kind}${from === undefined ? '' : `, from cluster version ${from}`}`, async () => {
+      const [program, ...flags] = SERVERS[kind];
       await using cluster = await new ProcessCluster().add('n1', 'n2', 'n3');
       await using spare = await new ProcessCluster().add('n4');
       for (const [build, root] of Object.entries(BUILDS)) {
@@ -59,7 +70,7 @@ const SHARD_HOST = `
           : cluster.serveCommand(`${BUILDS[build]}/apps/${program}/bin/${program}.cjs`, id, ...flags);
       await cluster.startAll(({ id }) => command(id, 'old'));
       const connection = { transport: new WsClientTransport(), endpoints: cluster.addresses, timeout: 120_000 };
-      const store = KINDS[kind as keyof typeof SERVERS].open(connection);
+      const store = KINDS[kind].open(connection);
       await using _ = { [Symbol.asyncDispose]: () => store.close() };
       let [writes, isOver] = [0, false];
       const write = async () => {
@@ -67,8 +78,18 @@ const SHARD_HOST = `
         while (!isOver) await Promise.all([store.write(++writes), setTimeout(10)]);
       };
       await using admin = new RaftClient({ ...connection, transport: new WsClientTransport() });
+      const version = async () => (await admin.status()).clusterVersion;
+      const deploy = async (build: keyof typeof BUILDS, ...ids: string[]) => {
+        for (const id of ids) {
+          await cluster.restart(id, command(id, build));
+          const goal = writes + 100;
+          await until(() => writes > goal, `writes continue with the ${build} build on ${id}`, 120_000);
+        }
+      };
       const operate = async () => {
-        const { hasShards } = KINDS[kind as keyof typeof SERVERS];
+        if (from === 10) await until(() => admin.raiseClusterVersion(10).then(Boolean, () => false), 'the raise');
+        if (from !== undefined) await until(async () => (await version()) === from, `version ${from}`);
+        const { hasShards } = KINDS[kind];
         // The released build records this removal without a date or a store.
         const id = nodeId('n4');
         const { address } = spare.node(id);
@@ -76,17 +97,25 @@ const SHARD_HOST = `
           await admin.changeMembership([{ type: 'add', id, address, role: 'learner' }]);
           await admin.changeMembership([{ type: 'remove', id }]);
         }
-        for (const step of ['n1 old', 'n1 new', 'n2 new', 'n1 old', 'n3 new', 'n1 new']) {
-          const [id, build] = step.split(' ') as [string, keyof typeof BUILDS];
-          await cluster.restart(id, command(id, build));
-          const goal = writes + 150;
-          await until(() => writes > goal, `writes continue after ${step}`, 120_000);
-        }
+        await deploy('new', 'n1');
+        await makeLeader(admin, nodeId('n1'));
+        expect(await version()).to.equal(10);
+        await deploy('new', 'n2', 'n3');
+        await deploy('old', 'n1', 'n2', 'n3');
+        await deploy('new', 'n1', 'n2', 'n3');
+        expect(await version()).to.equal(10);
+        const raise = ['cluster-version', 'raise', '--yes', '--endpoints', cluster.addresses.join()];
+        const raftctl = `${BUILDS.new}/apps/raftctl/bin/raftctl.cjs`;
+        // The command fails until each leader is connected to the node that has just restarted.
+        await until(
+          () => promisify(execFile)(process.execPath, [raftctl, ...raise]).then(Boolean, () => false),
+          'the raise',
+        );
+        expect(await version()).to.equal(11);
         if (hasShards) return;
         const script = `${BUILDS.new}/apps/${kind}/bin/${kind}.cjs`;
         await spare.start(id, spare.serveCommand(script, id, '--join', cluster.addresses.join()));
         await admin.changeMembership([{ type: 'add', id, address, role: 'voter' }]);
-        expect((await admin.status()).clusterVersion).to.equal(7);
       };
       await Promise.all([operate().finally(() => (isOver = true)), write()]);
 

@@ -14,7 +14,7 @@ import { send } from './control-plane.js';
 import { CHART, failureOf, ROOT, useControlPlane, useRelease } from './fixture.js';
 
 /** The commit of version 0.3.0. */
-const RELEASED = '1e64c76e';
+const RELEASED = '5959b355';
 const RADOSGW = `${ROOT}packages/snapshot-s3/test/support/radosgw.sh`;
 
 const run = async (program: string, ...args: string[]): Promise<string> =>

@@ -87,7 +87,6 @@ export function groupLifecycle(surroundings: Surroundings): void {
       );
       expect(refused).to.include({ code: 'GROUP_REMOVED' });
 
-      await ends(client.raiseClusterVersion(5), 'raise');
       const { replica } = await ends(client.addReplica(memberOf('n1'), { after: 6 }), 'addReplica');
       expect(replica).to.equal(7);
       const back = await again.host.createGroup('late', { initial: 'existing', replica, app: new Journal() });
