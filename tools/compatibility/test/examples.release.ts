@@ -7,7 +7,7 @@ import { Project } from '../src/project.js';
 const MOCHA = path.join(ROOT, 'node_modules/mocha/bin/mocha.js');
 const SUITE_TIMEOUT = 900_000;
 
-for (const release of releases('examples/test'))
+for (const release of releases('examples'))
   describe(`examples of ${release}`, () => {
     it('compile, and pass the tests that were released with them', async () => {
       using project = new Project(path.join(ROOT, 'node_modules'), release, 'examples');

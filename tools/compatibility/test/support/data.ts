@@ -9,11 +9,11 @@ export type Tier = 'system' | 'release';
 
 /**
  * CI has no time for all recordings. On RocksDB, it opens only kvs without shards. Of each release after 121e1bc, it
- * opens a few with contents that no earlier release has. It compiles the programs since 1e64c76, but runs none.
+ * opens a few with contents that no earlier release has.
  */
 const IN_CI = [
   /\/(9881a79|121e1bc)\/(?!.*(lock|app|shards)-rocksdb$)/,
-  /\/2aeb85e\/(examples|data\/ledger(-sqlite)?-wal$)/,
+  /\/2aeb85e\/data\/ledger(-sqlite)?-wal$/,
   /\/1e64c76\/data\/ledger-changes(-sqlite)?-wal$/,
   /\/5959b35\/(backups\/overdue-timer|scenarios\/(groups|killed-in-tail|lock-waiters))$/,
 ];

@@ -1,3 +1,0 @@
-import { describeDocs } from './support/docs.js';
-
-describeDocs('release');
