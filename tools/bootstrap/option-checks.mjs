@@ -93,15 +93,15 @@ export function ownerOf({ parent }) {
 
 const EXEMPT = [
   // Methods of ports. lol calls them, and an adapter may ignore an option that the port gains.
-  /^(\w+Transport|SimClient|SharedConnections)\.connect |^\w+Snapshots\.open |^PipelinedClient/,
+  /^(\w+Transport|SimClient)\.connect |^\w+Snapshots\.open /,
   // These get options that another function has checked and completed.
-  /^(Consensus|ConsensusState|Connection\.tick|IdleDetector\.judge|nodeNameOf|peerProblem) | base$/,
-  // These run for each message.
-  /^(WireReader|decodeWith) /,
+  /^(Consensus|ConsensusState) | base$/,
+  // This runs for each message.
+  /^WireReader /,
   // These pass all options to a check, through a field or an interface that `isChecked` cannot follow.
-  /^(StoreCalls\.\w+|withRelay|AnyClientTransport) |^RaftHost\.(create|start)Group options$/,
-  // Any name is valid: parsed flags, or the caller's own options.
-  /^(connectionOf|runInteractive|LocalCluster\.open|checkOptionNames) /,
+  /^StoreCalls\.\w+ |^RaftHost\.(create|start)Group options$/,
+  // Any name is valid: these are parsed flags.
+  /^connectionOf /,
 ];
 
 export function uncheckedParameters(sources) {

@@ -11,10 +11,6 @@ export * from './errors.js';
 export { open, Store, hiddenAtDeclaration } from './store.js';
 /** @internal */
 export { hiddenAtExport } from './store.js';
-export {
-  /** @deprecated Use \`open\`. */
-  open as create,
-} from './store.js';
 `;
 const STORE = `
 type Options = {
@@ -68,7 +64,7 @@ describe('the API reference', () => {
     const manifest = {
       name: '@lolraft/p',
       description: 'P.',
-      exports: { './errors': errors, '.': index, './old': index },
+      exports: { './errors': errors, '.': index, './unlisted': index },
     };
     const root = folderWith({
       'packages/p/package.json': JSON.stringify(manifest),
@@ -77,9 +73,8 @@ describe('the API reference', () => {
       'packages/p/src/errors.ts': ERRORS,
     });
     reference = apiReference(readPackages(root, [path.join(root, 'packages/p')]), [
-      { name: '@lolraft/p', group: 'Usual', isApi: true, description: 'stores' },
-      { name: '@lolraft/p/errors', group: 'Rare', isApi: true, description: 'errors' },
-      { name: '@lolraft/p/old', group: 'Retired', isApi: false, description: '' },
+      { name: '@lolraft/p', group: 'Usual', description: 'stores' },
+      { name: '@lolraft/p/errors', group: 'Rare', description: 'errors' },
     ]);
     page = reference.pages.find(({ route }) => route === 'api/p')!.markdown;
   });
@@ -125,11 +120,5 @@ describe('the API reference', () => {
       .split('\n## ')
       .flatMap((section) => /^(\w+).*Its `code` is `(\w+)`/s.exec(section)?.slice(1).join(' ') ?? []);
     expect(codes).to.have.members(['ClosedError CLOSED', 'FullError FULL', 'DiskFullError FULL', 'FieldError FIELD']);
-  });
-
-  it('lists deprecated names without a section', () => {
-    expect(page)
-      .to.match(/- `create`: +Use `open`/)
-      .and.not.include('## create');
   });
 });

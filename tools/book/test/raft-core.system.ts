@@ -38,8 +38,7 @@ describe('the reference of raft-core', () => {
   });
 
   it('has each name in a group for apps, adapters or the protocol, and no empty group', () => {
-    for (const { name, deprecation, isLegacy } of exports())
-      if (deprecation === undefined && !isLegacy) expect(groupOf(name), name).to.match(/^For /);
+    for (const { name, isLegacy } of exports()) if (!isLegacy) expect(groupOf(name), name).to.match(/^For /);
     for (const { title } of NAME_GROUPS[MODULE] ?? []) expect(groups.get(title), title).to.have.length.above(0);
     expect(groupOf('NodeStatus')).to.match(/^For apps/);
     expect(groupOf('WriteRequest')).to.match(/^For authors of adapters/);

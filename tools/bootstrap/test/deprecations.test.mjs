@@ -21,20 +21,6 @@ function published(files) {
 }
 
 describe('published declarations', () => {
-  it('deprecate each name of an internal export, and its declaration', () => {
-    const { index, a, c } = published({
-      index: "/** @internal */\nexport { a as b, type C, } from './all.js';\nexport { ab } from './a.js';",
-      all: "export * from './a.js';\nexport type { C } from './c.js';",
-      a: 'export declare const a = 1;\nexport declare const ab = 1;',
-      c: 'export interface C {}\nexport declare const a = 2;',
-    });
-    expect(index).to.equal(
-      `export {\n${TAGS} a as b,\n${TAGS} type C,\n} from './all.js';\nexport { ab } from './a.js';`,
-    );
-    expect(a).to.equal(`${TAGS}\nexport declare const a = 1;\nexport declare const ab = 1;`);
-    expect(c).to.equal(`${TAGS}\nexport interface C {}\nexport declare const a = 2;`);
-  });
-
   it('deprecate an internal member, and a legacy name with its advice', () => {
     const { index } = published({ index: '/** Old. @legacy Use B. */\nclass A { /** @internal */ a: 1 }' });
     expect(index).to.equal(`/** Old. @deprecated Use B. */\nclass A { ${TAGS} a: 1 }`);

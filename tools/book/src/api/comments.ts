@@ -16,7 +16,7 @@ function commentOf(node: ts.Node): string {
     .trim();
 }
 
-export function hasTag(node: ts.Node, tag: 'internal' | 'deprecated' | 'legacy' | 'limit'): boolean {
+export function hasTag(node: ts.Node, tag: 'internal' | 'legacy' | 'limit'): boolean {
   return commentOf(node).split(/\s+/).includes(`@${tag}`);
 }
 

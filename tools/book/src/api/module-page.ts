@@ -47,28 +47,20 @@ export class ModulePage {
     this.#groups = NAME_GROUPS[module];
     // This module comes last, so that a link stays on the page if it can.
     for (const [other, exports] of [...surface.modules, [module, this.#exports] as const])
-      for (const { name, symbol, deprecation } of exports)
-        if (deprecation === undefined) this.#links.set(symbol, { name, url: `/${apiRoute(other)}.md#${name}` });
+      for (const { name, symbol } of exports) this.#links.set(symbol, { name, url: `/${apiRoute(other)}.md#${name}` });
   }
 
   render(): string {
-    const current = this.#exports.filter(({ deprecation, isLegacy }) => deprecation === undefined && !isLegacy);
+    const current = this.#exports.filter(({ isLegacy }) => !isLegacy);
     const blocks = [indexOf(current), ...this.#sections(current)];
-    const deprecated: string[] = [];
     const legacy: string[] = [];
-    for (const { name, symbol, deprecation, isLegacy } of this.#exports) {
+    for (const { name, symbol, isLegacy } of this.#exports)
       if (isLegacy) legacy.push(`### ${name}`, ...this.#section(symbol));
-      else if (deprecation !== undefined)
-        deprecated.push(
-          `- \`${name}\`: ${documentationOf(deprecation).replace('**Deprecated:**', '').replaceAll(/\s+/g, ' ')}`,
-        );
-    }
     if (legacy.length > 0) blocks.push('## Only for old programs', ...legacy);
     if (this.#unexported.size > 0)
       blocks.push('## Other types', 'The signatures above use these types. They cannot be imported.');
     // The loop also visits the types that these sections add.
     for (const [name, symbol] of this.#unexported) blocks.push(`### ${name}`, ...this.#section(symbol));
-    if (deprecated.length > 0) blocks.push('## Deprecated names', deprecated.join('\n'));
     return blocks.filter((block) => block !== '').join('\n\n');
   }
 

@@ -8,12 +8,11 @@ import { apiRoute, ModulePage } from './module-page.js';
 import { type ClassifiedEntry, STABILITY } from './stability.js';
 import { readSurface } from './surface.js';
 
-/** Generates an overview, and one page for each module of the API, in the groups and the order of `classified`. */
+/** Generates an overview, and one page for each module of the API, in the groups and the order of `api`. */
 export function apiReference(
   packages: readonly Package[],
-  classified: readonly ClassifiedEntry[],
+  api: readonly ClassifiedEntry[],
 ): { pages: Page[]; sidebar: DefaultTheme.SidebarItem[] } {
-  const api = classified.filter(({ isApi }) => isApi);
   const surface = readSurface(
     Object.fromEntries(packages.flatMap(({ entries }) => Object.entries(entries))),
     new Set(api.map(({ name }) => name)),
@@ -35,7 +34,7 @@ export function apiReference(
   const overview = [
     '# API reference',
     'Look up the functions, classes and types of each package. Most programs import only `lolraft`.',
-    `Entries that are not listed here are [internal, or only for old programs](/${routeOf(STABILITY)}.md).`,
+    `Entries that are not listed here are [internal](/${routeOf(STABILITY)}.md).`,
   ];
   for (const [position, text] of [...new Set(api.map(({ group }) => group))].entries()) {
     const modules = api.filter(({ name, group }) => group === text && surface.modules.has(name));

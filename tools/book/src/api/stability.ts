@@ -7,26 +7,23 @@ export interface ClassifiedEntry {
   readonly name: string;
   /** The heading above its table. */
   readonly group: string;
-  readonly isApi: boolean;
   /** The second column of its row, as Markdown. */
   readonly description: string;
 }
 
-/** Reads the tables whose first column is `entry`, in their order. Those in the chapter "The API" are the API. */
+/** Reads the tables whose first column is `entry`, in their order. */
 export function readStability(repository: Repository): ClassifiedEntry[] {
   const entries: ClassifiedEntry[] = [];
   let group = '';
-  let isApi = false;
   for (const block of repository
     .read(STABILITY)
     .trim()
     .split(/\n{2,}/)) {
     if (block.startsWith('#')) group = block.replace(/^#+ /, '');
-    if (block.startsWith('## ')) isApi = group === 'The API';
     if (!block.startsWith('| entry |')) continue;
     for (const row of block.split('\n').slice(2)) {
       const [, names = '', description = ''] = row.split('|').map((cell) => cell.trim());
-      for (const name of names.replaceAll('`', '').split(', ')) entries.push({ name, group, isApi, description });
+      for (const name of names.replaceAll('`', '').split(', ')) entries.push({ name, group, description });
     }
   }
   return entries;

@@ -5,9 +5,7 @@ import { resolveAlias } from './signature.js';
 export interface Export {
   readonly name: string;
   readonly symbol: ts.Symbol;
-  /** The export or declaration that has the tag `@deprecated`. */
-  readonly deprecation?: ts.Node | undefined;
-  /** Whether it remains only for old programs, although it is no alias. */
+  /** Whether it remains only for old programs. */
   readonly isLegacy: boolean;
 }
 
@@ -50,12 +48,7 @@ export function readSurface(entries: Entries, api: ReadonlySet<string>): Surface
       const chain = exportChain(checker, exported);
       if (name.endsWith('/internal') || chain.some((node) => hasTag(node, 'internal'))) internal.add(symbol);
       else if (symbol.declarations?.some(isOwn) === true)
-        exports.push({
-          name: exported.name,
-          symbol,
-          deprecation: chain.find((node) => hasTag(node, 'deprecated')),
-          isLegacy: chain.some((node) => hasTag(node, 'legacy')),
-        });
+        exports.push({ name: exported.name, symbol, isLegacy: chain.some((node) => hasTag(node, 'legacy')) });
     }
     if (api.has(name)) modules.set(name, exports);
   }

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import ts from 'typescript';
-import { documentationOf, hasTag } from '../api/comments.js';
+import { documentationOf } from '../api/comments.js';
 import { createProgram, publicDeclarations } from '../api/surface.js';
 import { BookError } from '../errors.js';
 import { type Package, readPackages } from '../pages/packages.js';
@@ -57,7 +57,7 @@ export class Sources {
     const symbols = this.checker.getTypeAtLocation(this.declaration(name)).getProperties();
     return symbols.flatMap((symbol) => {
       const [node] = publicDeclarations(symbol);
-      if (node === undefined || hasTag(node, 'deprecated')) return [];
+      if (node === undefined) return [];
       return { name: symbol.name, isOptional: (symbol.flags & ts.SymbolFlags.Optional) !== 0, node };
     });
   }
