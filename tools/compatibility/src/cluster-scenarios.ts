@@ -1,7 +1,6 @@
 // Scenarios about a cluster's versions, members and groups, and about the queues of lock.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { CLUSTER_VERSION } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import type { Cluster, NodeStatus } from './cluster.js';
 import { listShards } from './list-shards.js';
@@ -43,7 +42,7 @@ function hasVersions(service: Service) {
   return async (cluster: Cluster): Promise<void> => {
     const groups = service.isSharded ? await shardsOf(cluster) : ['main'];
     for (const group of groups)
-      await until(async () => (await versionOf(cluster, group)) === CLUSTER_VERSION, `${group} has the floor`);
+      await until(async () => (await versionOf(cluster, group)) === 10, `${group} has the floor`);
     const contents = await service.contents(cluster);
     await cluster.run('raftctl', ['cluster-version', 'raise', '--yes']);
     const [status] = await cluster.statuses();
