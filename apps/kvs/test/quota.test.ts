@@ -1,6 +1,6 @@
 import { type Command, QUOTA_EXCEEDED } from '@lolraft/kvs-client';
 import { encodeCommand } from '@lolraft/kvs-client/internal';
-import { AppError, CLUSTER_VERSION, InvalidArgumentError, type StoredSnapshot } from '@lolraft/raft-core';
+import { AppError, InvalidArgumentError, type StoredSnapshot } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { beforeEach, describe, it } from 'mocha';
 import { KvsApp } from '../src/machine/app.js';
@@ -18,7 +18,7 @@ beforeEach(() => {
   app = new KvsApp({ quotaBytes: QUOTA, onWarning: (text) => warnings.push(text) });
 });
 
-const validate = (command: Command) => app.validate(encodeCommand(command), { clusterVersion: CLUSTER_VERSION });
+const validate = (command: Command) => app.validate(encodeCommand(command));
 const apply = (command: Command) =>
   app.apply([{ index: ++index, term: 1, time: 0, payload: encodeCommand(command) }])[0];
 

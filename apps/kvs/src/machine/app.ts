@@ -15,11 +15,9 @@ import {
   type AppliedCommand,
   ClosedError,
   type EntryBatch,
-  type ValidationInfo,
   InvalidArgumentError,
   type RaftApp,
   RaftError,
-  requireClusterVersion,
   type RestoreCommand,
   type SnapshotSource,
   type StoredSnapshot,
@@ -30,7 +28,6 @@ import { defaultQuotaBytes, heapWarning, Quota } from './quota.js';
 import { QuotaWarnings } from './quota-use.js';
 import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
-import { RAISED_BY_USE, sinceOf, USERS_SINCE, versionOfState } from './state/commands-since.js';
 import { findFault } from './state/check.js';
 import { checkComparedValues } from './state/compare.js';
 import { checkReturnedKeys } from './state/large-deletes.js';
@@ -102,8 +99,6 @@ export interface LeaseListener {
 /** The services that the node provides to its app. */
 export interface KvsAppNode {
   readonly leases: LeaseListener;
-  /** The error for a command that has to wait for this higher cluster version. */
-  refusal(version: number): RaftError;
   /** Compacts history for a put that exceeds the quota by `missing` bytes. Returns whether that frees enough. */
   freeSpace?(missing: number): boolean;
 }
@@ -180,7 +175,7 @@ export class KvsApp implements RaftApp {
     if (warning !== undefined) warn(warning);
   }
 
-  /** Without an attached node, leases never expire, and the app does not raise the cluster version. */
+  /** Without an attached node, leases never expire. */
   attach(node: KvsAppNode): void {
     this.#node = node;
   }
@@ -378,21 +373,10 @@ export class KvsApp implements RaftApp {
     this.#node?.leases.replaced();
   }
 
-  /**
-   * @throws {RaftError} if this node or a member with an older build cannot decode the command, or if the state
-   * machine would reject it anyway.
-   */
-  validate(payload: Uint8Array, context: ValidationInfo): void {
-    const clusterVersion = Math.max(context.clusterVersion, versionOfState(this.#store));
+  /** @throws {RaftError} if this node cannot decode the command, or if the state machine would reject it anyway. */
+  validate(payload: Uint8Array): void {
     const decoded = readCommand(payload);
-    const { voucher, request: command, change: userChange } = decoded;
-    const since = Math.max(
-      command === undefined ? USERS_SINCE : sinceOf(command),
-      voucher === undefined ? 1 : USERS_SINCE,
-    );
-    const raises = since <= RAISED_BY_USE && command?.type !== 'leaseCheckpoint';
-    if (since > clusterVersion && raises && this.#node !== undefined) throw this.#node.refusal(since);
-    requireClusterVersion(since, clusterVersion, `a command of kind ${command?.type ?? userChange?.type ?? ''}`);
+    const { request: command } = decoded;
     checkHasUser(this.#store, decoded);
     if (command === undefined) return;
     if (command.type === 'leaseCheckpoint' && !this.isOwn(payload))

@@ -55,7 +55,6 @@ export function quotaProblem(use: QuotaUse): string | undefined {
   const needed = neededBytes(use);
   if (needed < use.quota * NEARLY_FULL_AT && !isFull(use)) return undefined;
   const size = `${mebibytes(needed)} of ${mebibytes(use.quota)} MiB`;
-  // The command lines of builds before 0.3 read this wording.
   const state = isFull(use) ? 'full, and refuses puts' : 'nearly full';
   return `the store is ${state} (${size}): delete keys, or raise --quota-bytes`;
 }

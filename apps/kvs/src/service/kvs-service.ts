@@ -42,7 +42,6 @@ export class KvsService implements Disposable {
       this.#stores.set(group.id, services);
       app.attach({
         leases,
-        refusal: (version) => services.version.refusal(version),
         freeSpace: (missing) =>
           quotaBytes !== undefined && compactForQuota([history], useOf(app.store, quotaBytes), missing),
       });

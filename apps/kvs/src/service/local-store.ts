@@ -10,9 +10,7 @@ import {
   resultOf,
 } from '@lolraft/kvs-client/internal';
 import { randomInt } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
-  ChangeInProgressError,
   type ApplyOptions,
   type CallerOptions,
   InvalidArgumentError,
@@ -55,8 +53,6 @@ export interface ChangeOptions {
 }
 
 const NEVER = new AbortController().signal;
-/** The retry delay of a write that waits for a higher cluster version. */
-const RETRY_DELAY_MS = 50;
 /** The largest range that `randomInt` accepts. */
 const MAX_RANDOM = 2 ** 48 - 1;
 
@@ -73,19 +69,6 @@ function readResult<T extends Result['type']>(
   bytes: Uint8Array,
 ): ResultPromise<T> | Awaited<ResultPromise<T>> {
   return bytes.length <= MAX_UNSLICED_BYTES ? resultOf(type, bytes) : new Turns().complete(resultInSteps(type, bytes));
-}
-
-/** The first command of a new kind makes the leader raise the cluster version. This retries it until that is done. */
-export async function retryUntilVersionRaised<T>(write: () => Promise<T>): Promise<T> {
-  const end = performance.now() + CALL_MS;
-  for (;;) {
-    try {
-      return await write();
-    } catch (error) {
-      if (!(error instanceof ChangeInProgressError) || performance.now() > end) throw error;
-    }
-    await sleep(RETRY_DELAY_MS);
-  }
 }
 
 /** @throws {InvalidArgumentError} */
@@ -148,9 +131,7 @@ export class LocalStore {
     // command has its own memory, and the group copies it in a later turn.
     const payload = lendCommand(command, (bytes) => (bytes.length > MAX_UNSLICED_BYTES ? bytes : Buffer.from(bytes)));
     if (payload.length > MAX_UNSLICED_BYTES) await new Turns().next();
-    const { value } = await retryUntilVersionRaised(() =>
-      group.write(payload, { ...this.#options, ...sessionOptions }),
-    );
+    const { value } = await group.write(payload, { ...this.#options, ...sessionOptions });
     return unwrapResponse(value);
   }
 

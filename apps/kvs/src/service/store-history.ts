@@ -18,7 +18,7 @@ export interface HistoryOptions {
   readonly quotaBytes?: number | undefined;
 }
 
-/** The retention of a new store: up to a million revisions, the most that earlier builds support. */
+/** The retention of a new store. */
 function newRetention(quotaBytes: number): Retention {
   return { revisions: MAX_RETENTION_REVISIONS, bytes: Math.floor(quotaBytes * HISTORY_SHARE) };
 }

@@ -11,7 +11,6 @@ import { AppError, InvalidArgumentError, UnavailableError } from '@lolraft/raft-
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { NOT_HERE } from '@lolraft/sharding/client/internal';
 import type { LeaseListener } from '../machine/app.js';
-import { CHECKPOINTS_SINCE } from '../machine/state/commands-since.js';
 import { decodeUserResponse } from '../machine/users/envelope.js';
 import type { StoreDeps } from './store-deps.js';
 
@@ -21,7 +20,7 @@ export class StoreLeases implements LeaseListener {
   readonly #keeper: LeaseKeeper<number>;
 
   constructor(deps: StoreDeps, options: Partial<KeeperOptions> = {}) {
-    const { app, clock, group, leadership } = deps;
+    const { app, clock, leadership } = deps;
     this.#deps = deps;
     this.#keeper = new LeaseKeeper(
       {
@@ -34,7 +33,7 @@ export class StoreLeases implements LeaseListener {
         notLeader: () => leadership.notLeader(),
         expire: (expiry) => this.#write({ type: 'leaseExpire', ...expiry }),
         checkpoints: {
-          isEnabled: () => group.configuration.clusterVersion >= CHECKPOINTS_SINCE,
+          isEnabled: () => true,
           isRenewedHere: (id, epoch) => app.store.leases.get(id)?.epoch === epoch && app.isHomeOf(id),
           isEmpty: () => app.store.leases.checkpoints.size === 0,
           clock: () => app.store.leases.checkpoints.clock,

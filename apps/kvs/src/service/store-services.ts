@@ -2,32 +2,24 @@ import type { KeeperOptions } from '@lolraft/app/parts';
 import type { StoreDeps } from './store-deps.js';
 import { type HistoryOptions, StoreHistory } from './store-history.js';
 import { StoreLeases } from './store-leases.js';
-import { StoreVersion } from './store-version.js';
 
 export interface StoreServicesOptions extends HistoryOptions {
   readonly leases?: Partial<KeeperOptions>;
 }
 
-/**
- * The work of one group's leader outside the state machine: it expires leases, compacts history, and raises the
- * cluster version.
- */
+/** The work of one group's leader outside the state machine: it expires leases and compacts history. */
 export class StoreServices {
   readonly leases: StoreLeases;
   readonly history: StoreHistory;
-  readonly version: StoreVersion;
 
-  /** @param maxVersion See `StoreVersion`. */
-  constructor(deps: StoreDeps, options: StoreServicesOptions, maxVersion?: () => number) {
+  constructor(deps: StoreDeps, options: StoreServicesOptions) {
     this.leases = new StoreLeases(deps, options.leases);
-    this.version = new StoreVersion(deps, maxVersion);
     this.history = new StoreHistory(deps, options);
   }
 
   /** Call it on each change of role, term or leader. */
   stateChanged(): void {
     this.leases.stateChanged();
-    this.version.stateChanged();
     this.history.stateChanged();
   }
 
@@ -35,6 +27,5 @@ export class StoreServices {
   close(): void {
     this.leases.close();
     this.history.close();
-    this.version.close();
   }
 }

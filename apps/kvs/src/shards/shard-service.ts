@@ -4,7 +4,6 @@ import { SHARD_METHODS, SHARD_SERVICE } from '@lolraft/kvs-client/internal';
 import {
   AppError,
   type Clock,
-  DEFAULT_GROUP,
   type GroupId,
   groupId,
   GroupNotFoundError,
@@ -144,8 +143,7 @@ export class ShardService {
     const { client, query, onError, historyTime, isRestoring } = this.#deps;
     const leadership = new Leadership(group, query, clock);
     const deps = { group, app, clock, leadership };
-    const isFirst = group.id === DEFAULT_GROUP;
-    const services = new StoreServices(deps, { historyTime }, () => (isFirst ? Infinity : this.#highestVersion));
+    const services = new StoreServices(deps, { historyTime });
     const { leases } = services;
     const sweeper = new LeaseSweeper({
       store: () => app.store,
@@ -168,18 +166,9 @@ export class ShardService {
         replaced: () => this.ownershipChanged(group.id),
         checkpoint: () => leases.checkpoint(),
       },
-      refusal: (version) => services.version.refusal(version),
       freeSpace: (missing) => this.#freeSpace(missing),
     });
     this.stateChanged(group.id);
-  }
-
-  /** Until a shard has a version, hosts may go back to an older build. A split must not take that away. */
-  get #highestVersion(): number {
-    return [...this.#shards.values()].reduce(
-      (highest, { group }) => Math.max(highest, group.configuration.clusterVersion),
-      0,
-    );
   }
 
   #freeSpace(missing: number): boolean {

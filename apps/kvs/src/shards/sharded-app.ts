@@ -1,7 +1,6 @@
 import { complete, WorkBudget } from '@lolraft/app/parts';
 import { type Command, type KeyRange as WatchedRange, leaseRoutingKey } from '@lolraft/kvs-client';
 import { keysOf } from '@lolraft/kvs-client/internal';
-import type { ValidationInfo } from '@lolraft/raft-core';
 import { invariant } from '@lolraft/raft-core/internal';
 import {
   type ExportedKeys,
@@ -110,11 +109,11 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
     return !this.isDivided && held?.from === '' && held.to === undefined && !this.#knowsMap();
   }
 
-  override validate(payload: Uint8Array, info: ValidationInfo): void {
+  override validate(payload: Uint8Array): void {
     const { request } = readCommand(payload);
     // A client's request means the entire store. The leader's own request means this shard.
     if (request !== undefined && !this.isOwn(payload)) refuseOnShards(request);
-    super.validate(payload, info);
+    super.validate(payload);
   }
 
   exportKeys(range: KeyRange, maxBytes: number): ExportedKeys {

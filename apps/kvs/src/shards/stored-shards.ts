@@ -12,7 +12,7 @@ export function refuseStoredShards(
   { groups: stored, removed = [], notes }: StoredState,
   groups: readonly string[],
 ): void {
-  // Older builds create an empty replica of the directory before the conversion has begun.
+  // Stored by 9881a79: an empty replica of the directory, from before the conversion has begun.
   const used = stored.filter(({ lastIndex }) => lastIndex > 0).map(({ group }) => group);
   const ids = [...used, ...removed].map((name) => parseStoredGroupName(name).group);
   // Only a host that has seen a map of shards has a note.

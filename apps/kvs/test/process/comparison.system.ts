@@ -15,20 +15,12 @@ import { retryUnavailable } from './support/processes.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 const ALARM = '"msg":"replicas differ"';
-/** The `bin/kvs.cjs` of a release without the comparison. Default: this build, with the comparison turned off. */
-const RELEASED = process.env['LOL_RELEASED_KVS'];
-
-/** The entry that raises the version of a new store must not be counted as a report. */
-async function versionRaised(fleet: Fleet): Promise<void> {
-  await fleet.waitForStatus('n1', 'has raised its version', ({ clusterVersion }) => clusterVersion === 6);
-}
 
 describe('the comparison of replicas', function () {
   this.timeout(300_000);
 
   it('finds and repairs a node that has skipped a command, and keeps its state', async () => {
     await using fleet = await Fleet.bootstrap(IDS);
-    await versionRaised(fleet);
     const client = fleet.client(...IDS);
     const { index } = await client.write(encodeCommand(put('lost', 'value')));
     await fleet.waitForStatus('n3', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
@@ -51,7 +43,6 @@ describe('the comparison of replicas', function () {
   it("gives no backup and no watch through etcd's API while a node waits for a repair", async () => {
     const [port = 0] = await freePorts(1);
     await using fleet = await Fleet.bootstrap(['n1'], ['--etcd-listen', `127.0.0.1:${port}`]);
-    await versionRaised(fleet);
     const { index } = await fleet.client('n1').write(encodeCommand(put('lost', 'value')));
     await fleet.waitForStatus('n1', 'has a report of the write', ({ appliedIndex }) => appliedIndex >= index + 2);
     await fleet.kill('n1');
@@ -89,9 +80,8 @@ describe('the comparison of replicas', function () {
     expect(err).to.include('kvs: warning: this backup may have a wrong state');
   });
 
-  it('raises no alarm while members without it come and go, under load', async () => {
-    // A released build cannot run in a store that this build has bootstrapped.
-    await using fleet = await Fleet.bootstrap(IDS, [], RELEASED);
+  it('raises no alarm while members turn it off and on, under load', async () => {
+    await using fleet = await Fleet.bootstrap(IDS);
     await using load = new RecordedLoad(fleet, IDS);
     const writes = new NumberedWrites(fleet.client(...IDS));
     const administrator = fleet.client(...IDS);
@@ -101,19 +91,18 @@ describe('the comparison of replicas', function () {
       );
     const change = async (id: string, compares: boolean): Promise<void> => {
       await fleet.terminate(id);
-      fleet.programs.set(id, compares ? undefined : RELEASED);
       await fleet.start(id);
-      if (RELEASED === undefined || compares) await checkEvery(id, compares ? 20 : Infinity);
+      await checkEvery(id, compares ? 20 : Infinity);
       await writes.many(8, 3);
       await load.more(8);
-      // Each build leads once, and applies what the other one has written.
+      // Each node leads with the comparison on and off, and applies what the others have written.
       await until(async () => {
         await Promise.allSettled([administrator.transferLeadership(nodeId(id))]);
         return (await fleet.status(id))?.role === 'leader';
       }, `${id} leads`);
       await load.more(8);
     };
-    for (const id of IDS) await (RELEASED === undefined ? checkEvery(id, 20) : change(id, true));
+    for (const id of IDS) await checkEvery(id, 20);
     for (const compares of [false, true]) for (const id of IDS) await change(id, compares);
     await load.check();
     for (const id of IDS) {

@@ -16,7 +16,6 @@ describe('raftctl compact and kvs', function () {
 
   it('erases keys and values that the history has dropped', async () => {
     await using fleet = await Fleet.bootstrap(['n1']);
-    await fleet.waitForStatus('n1', 'has raised its version', ({ clusterVersion }) => clusterVersion === 6);
     const { address, dataDir } = fleet.node('n1');
     const copies = (): string => spawnSync('grep', ['-rl', TEXT, dataDir]).stdout.toString();
     const client = fleet.client('n1');

@@ -7,7 +7,7 @@ import { until, makeLeader } from '@lolraft/tool-process-kit';
 import { del } from '../support/requests.js';
 import { Fleet } from './support/fleet.js';
 import { RecordedLoad } from './support/recorded-load.js';
-import { nextBuild } from './support/next-build.js';
+import { NEXT_VERSION, nextBuild } from './support/next-build.js';
 
 const INITIAL_MEMBERS = ['n1', 'n2', 'n3'];
 const BETWEEN = 8;
@@ -55,7 +55,7 @@ describe('two builds in one cluster', function () {
     const { build } = await fleet.waitForStatus(
       'n1',
       'is the next build',
-      (status) => status.build?.versions.max === 11,
+      (status) => status.build?.versions.max === NEXT_VERSION,
     );
     expect(build?.version).to.match(/^next-/);
     await writes.many(BETWEEN, 3);
@@ -63,7 +63,7 @@ describe('two builds in one cluster', function () {
     await change(old, 'this', fleet, load);
     await makeLeader(administrator, nodeId(old));
     await writes.many(BETWEEN, 3);
-    const early = await failure(administrator.raiseClusterVersion(11));
+    const early = await failure(administrator.raiseClusterVersion(NEXT_VERSION));
     expect(early).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });
     await change(old, 'next', fleet, load);
 
@@ -77,12 +77,12 @@ describe('two builds in one cluster', function () {
     const leader = await leaderOf(fleet, INITIAL_MEMBERS);
     const [last = '', other = ''] = INITIAL_MEMBERS.filter((id) => id !== leader);
     await until(async () => {
-      const error = await failure(administrator.raiseClusterVersion(11));
+      const error = await failure(administrator.raiseClusterVersion(NEXT_VERSION));
       if (error !== undefined && !(error instanceof RaftError && error.code === 'CLUSTER_VERSION')) throw error;
       return error === undefined;
     }, 'the version is raised once the leader has met all of them');
     for (const id of INITIAL_MEMBERS)
-      await fleet.waitForStatus(id, 'has version 11', ({ clusterVersion }) => clusterVersion === 11);
+      await fleet.waitForStatus(id, 'has the next version', ({ clusterVersion }) => clusterVersion === NEXT_VERSION);
     expect(await failure(administrator.write(guarded))).to.equal(undefined);
     // The new leader begins its term with an entry that only the next build knows.
     await makeLeader(administrator, nodeId(other));

@@ -58,7 +58,7 @@ describe('the history of a store', function () {
     await cluster.done(client.compact(), 'a compaction with nothing to compact');
   });
 
-  it('can be longer than older builds allow', async () => {
+  it('can be longer than that of a new store', async () => {
     await using cluster = await Cluster.start(1);
     const client = cluster.client();
     const all = { revisions: Number.MAX_SAFE_INTEGER, bytes: Number.MAX_SAFE_INTEGER };

@@ -6,11 +6,6 @@ import { Cluster, type Node } from './support/cluster.js';
 const TTL = 30_000;
 const groupOf = ({ host }: Node) => host.group('main');
 
-async function hasVersion(cluster: Cluster, version: number): Promise<void> {
-  const has = (node: Node): boolean => groupOf(node).status().clusterVersion === version;
-  await cluster.clock.until(() => cluster.running.every(has), `all have version ${version}`);
-}
-
 describe('a leader that prepares a handover', () => {
   const preparations = {
     hangs: () => new Promise<void>(() => undefined),
@@ -19,7 +14,6 @@ describe('a leader that prepares a handover', () => {
   for (const [how, prepare] of Object.entries(preparations)) {
     it(`hands over also if that ${how}`, async () => {
       await using cluster = await Cluster.start();
-      await hasVersion(cluster, 6);
       const old = await cluster.leader();
       old.app.prepareHandover = prepare;
       await cluster.done(old.host.handOver());
@@ -34,7 +28,6 @@ describe('a lease that nobody renews', function () {
   for (const how of ['shutdown', 'transfer']) {
     it(`keeps its time through a ${how} of the leader`, async () => {
       await using cluster = await Cluster.start();
-      await hasVersion(cluster, 6);
       const client = cluster.client();
       const { id } = await cluster.done(client.leases.grant(TTL));
       await cluster.clock.advance(10_000);
@@ -47,7 +40,6 @@ describe('a lease that nobody renews', function () {
 
   it('ends while leaders are lost more often than its time to live, and a renewed one stays', async () => {
     await using cluster = await Cluster.start();
-    await hasVersion(cluster, 6);
     const client = cluster.client();
     const idle = await cluster.done(client.leases.grant(10_000));
     const held = await cluster.done(client.leases.hold(10_000));
@@ -60,18 +52,5 @@ describe('a lease that nobody renews', function () {
     }
     const { leases } = (await cluster.leader()).app.store;
     expect([leases.has(idle.id), leases.has(held.id), held.isAlive]).to.deep.equal([false, true, true]);
-  });
-
-  it('gets a checkpoint in an upgraded store only after the operator has raised the version', async () => {
-    await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 4 } } });
-    await hasVersion(cluster, 3);
-    await cluster.done(cluster.client().leases.grant(TTL));
-    await cluster.restart('n2');
-    await cluster.clock.advance(20_000);
-    const leader = await cluster.leader();
-    const { checkpoints } = leader.app.store.leases;
-    expect([groupOf(leader).status().clusterVersion, checkpoints.size]).to.deep.equal([3, 0]);
-    await cluster.done(groupOf(leader).raiseClusterVersion(5));
-    await cluster.clock.until(() => leader.app.store.leases.checkpoints.size === 1, 'it has a checkpoint');
   });
 });

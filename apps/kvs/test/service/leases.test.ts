@@ -6,7 +6,6 @@ import { text } from '../support/requests.js';
 import { Cluster, type Node } from './support/cluster.js';
 
 const lastIndex = ({ host }: Node): number => host.group('main').consensusState.log.lastIndex;
-const versionOf = ({ host }: Node): number => host.group('main').status().clusterVersion;
 /** How late the keeper may be: a few ticks. */
 const LATE = 500;
 
@@ -159,69 +158,5 @@ describe('leases', function () {
     await cluster.done(client.close());
     expect([other.isAlive, app.store.size, app.store.leases.size]).to.deep.equal([false, 0, 0]);
     expect(other.signal.reason).to.include({ code: 'CLOSED' });
-  });
-});
-
-describe('the first use of leases', function () {
-  this.timeout(120_000);
-
-  it('raises the cluster version of an upgraded store, if every member knows them', async () => {
-    await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } } });
-    await cluster.done(cluster.client().put('a', '0'));
-    await cluster.restart('n2');
-    await cluster.clock.advance(5_000);
-    const leader = await cluster.leader();
-    const version = (): number => leader.host.group('main').status().clusterVersion;
-    await cluster.done(cluster.client().put('a', '1'));
-    expect(version()).to.equal(1);
-    await cluster.done(cluster.client().leases.grant(1_000));
-    expect(version()).to.equal(2);
-  });
-
-  it('needs only a majority in a new store', async () => {
-    await using cluster = await Cluster.start(3);
-    const nodes = cluster.running;
-    await cluster.clock.until(() => nodes.every((node) => versionOf(node) === 6), 'the version is raised');
-    const leader = await cluster.leader();
-    await cluster.stop(cluster.others(leader)[0]!.id);
-    await cluster.done(cluster.client(leader.id).leases.grant(1_000));
-  });
-
-  it('waits for a member of a new store that starts late', async () => {
-    await using cluster = await Cluster.start(3, { absent: 'n3' });
-    const granted = cluster.client('n1', 'n2').leases.grant(60_000);
-    granted.catch(() => undefined);
-    await cluster.clock.advance(3_000);
-    await cluster.start(['n3']);
-    await cluster.done(granted);
-    expect(versionOf(await cluster.leader())).to.be.above(1);
-  });
-
-  it('is rejected at once if a member has stayed away since long before', async () => {
-    await using cluster = await Cluster.start(3, { absent: 'n3' });
-    await cluster.clock.advance(31_000);
-    const refusal = await cluster.fails(cluster.client('n1', 'n2').leases.grant(60_000));
-    expect(refusal).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });
-    expect(refusal.message).to.include('n3 is not connected');
-  });
-
-  it('finds the version of an upgraded store as it was, also under a leader that began with an empty log', async () => {
-    await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } }, absent: 'n3' });
-    await cluster.done(cluster.client('n1', 'n2').put('a', '1'));
-    for (const id of ['n1', 'n2', 'n3']) await cluster.restart(id);
-    const client = cluster.client();
-    await cluster.done(client.put('a', '2'));
-    await cluster.done((await cluster.leader()).host.group('main').transferLeadership(nodeId('n3')));
-    await cluster.clock.advance(5_000);
-    expect((await cluster.leader()).id).to.equal('n3');
-    expect(cluster.running.map(versionOf)).to.deep.equal([1, 1, 1]);
-  });
-
-  it('is rejected while a member lacks support, and works as soon as all have it', async () => {
-    await using cluster = await Cluster.start(3, { builds: { n2: { min: 1, max: 1 } } });
-    const refusal = await cluster.fails(cluster.client().leases.grant(1_000));
-    expect(refusal).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });
-    expect(refusal.message).to.include('the build of n2 knows version 1');
-    await cluster.done(cluster.client().put('a', '1'));
   });
 });

@@ -26,7 +26,6 @@ class Leader {
     this.shard = new ShardApp(app, { begins });
     const group = {
       consensusState: { role: 'leader', term: 1 },
-      configuration: { clusterVersion: 3 },
       read: async () => undefined,
       write: (payload: Uint8Array) =>
         new Promise((resolve) => {

@@ -33,8 +33,7 @@ describe('the app of a shard', () => {
   it('reserves quota only for puts of its own keys', () => {
     const app = new ShardedKvsApp({ onServing: () => undefined, quotaBytes: 10_000 });
     app.onServing({ held: [{ from: '', to: 'm' }], stays: [], settled: 1 });
-    const admit = (key: string): void =>
-      app.validate(encodeCommand(put(key, 'v'.repeat(4_000))), { clusterVersion: 3 });
+    const admit = (key: string): void => app.validate(encodeCommand(put(key, 'v'.repeat(4_000))));
     for (const key of ['x', 'y', 'z', 'a', 'b']) admit(key);
     expect(() => admit('c')).to.throw('--quota-bytes');
   });
@@ -46,8 +45,8 @@ describe('the app of a shard', () => {
       { type: 'setRetention', revisions: 5, bytes: 5 },
     ] as const) {
       const own = app.ownCommand(command);
-      app.validate(own, { clusterVersion: 3 });
-      expect(() => app.validate(Uint8Array.from(own), { clusterVersion: 3 })).to.throw('this store has shards');
+      app.validate(own);
+      expect(() => app.validate(Uint8Array.from(own))).to.throw('this store has shards');
     }
   });
 });

@@ -109,8 +109,8 @@ describe('a cluster that is bootstrapped from a backup', () => {
   });
 
   it('does not let a client advance the revision', () => {
-    const { payload, clusterVersion } = newRevisionsCommand(NOW, 'short');
-    expect(() => new KvsApp().validate(payload, { clusterVersion })).to.throw(RaftError);
+    const { payload } = newRevisionsCommand(NOW, 'short');
+    expect(() => new KvsApp().validate(payload)).to.throw(RaftError);
   });
 
   it('keeps guards and retention, and can be restored from again', async () => {

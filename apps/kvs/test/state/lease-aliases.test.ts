@@ -6,7 +6,6 @@ import { KvsApp } from '../../src/machine/app.js';
 import { AliasRewriter } from '../../src/api/etcd/leases/alias-rewriter.js';
 import { decodeState } from '../../src/machine/snapshot/decode-state.js';
 import { encodeState } from '../../src/machine/snapshot/encode-state.js';
-import { sinceOf } from '../../src/machine/state/commands-since.js';
 import { digest } from '../../src/machine/state/digest.js';
 import { ALIAS_BYTES, leaseIdOf } from '../../src/machine/leases/lease-aliases.js';
 import { LEASE_BYTES } from '../../src/machine/leases/leases.js';
@@ -45,8 +44,7 @@ describe('aliases of leases', () => {
     ]);
   });
 
-  it('need cluster version 5, and the id that is their hash', () => {
-    expect([grant(ALIAS), PLAIN_GRANT].map(sinceOf)).to.deep.equal([5, 2]);
+  it('need the id that is their hash', () => {
     for (const alias of ['x', `${ID}`, '-1', `${ALIAS + 2n ** 64n}`])
       expect(execute(Store.empty(), { ...PLAIN_GRANT, alias }).result, alias).to.include({ code: 'INVALID' });
   });

@@ -1,6 +1,5 @@
 import type { LeaseCheckpointRequest } from '@lolraft/kvs-client';
 import { encodeCommand } from '@lolraft/kvs-client/internal';
-import { ChangeInProgressError, ClusterVersionError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KvsApp } from '../../src/machine/app.js';
@@ -40,16 +39,9 @@ describe('the checkpoint of a lease', () => {
     expect([store.leases.size, store.leases.checkpoints.size]).to.deep.equal([1, 0]);
   });
 
-  it('needs cluster version 5, and does not raise it', () => {
-    const app = new KvsApp();
-    const ignore = (): void => undefined;
-    const leases = { granted: ignore, ended: ignore, replaced: ignore };
-    app.attach({ leases, refusal: () => new ChangeInProgressError('the version is being raised') });
-    expect(() => app.validate(encodeCommand(CHECKPOINT), { clusterVersion: 4 })).to.throw(ClusterVersionError);
-    app.validate(app.ownCommand(CHECKPOINT), { clusterVersion: 5 });
-  });
-
   it('are refused from a client', () => {
-    expect(() => new KvsApp().validate(encodeCommand(CHECKPOINT), { clusterVersion: 5 })).to.throw('only the leader');
+    const app = new KvsApp();
+    app.validate(app.ownCommand(CHECKPOINT));
+    expect(() => app.validate(encodeCommand(CHECKPOINT))).to.throw('only the leader');
   });
 });

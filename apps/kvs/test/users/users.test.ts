@@ -1,5 +1,4 @@
 import { encodeCommand, encodeQuery } from '@lolraft/kvs-client/internal';
-import { CLUSTER_VERSION } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
@@ -162,9 +161,8 @@ describe('the state machine, while users are enabled', () => {
     const before = app.store.revision;
     expect(log.plain(put('x')).result).to.include({ type: 'failure', code: 'INVALID' });
     expect(app.store.revision).to.equal(before);
-    const info = { clusterVersion: 3 };
     for (const command of [put('x'), compact(2), { type: 'leaseRevoke', id: 5 } as const])
-      expect(() => app.validate(encodeCommand(command), info)).to.throw("etcd's users are enabled");
+      expect(() => app.validate(encodeCommand(command))).to.throw("etcd's users are enabled");
     expect(() => app.query(encodeQuery(range('b')))).to.throw("etcd's users are enabled");
     expect(() => app.query(encodeQuery({ type: 'stats' }))).to.not.throw();
     expect(log.change({ type: 'disable' })).to.equal('userEmpty');
@@ -192,8 +190,7 @@ describe('the state machine, while users are enabled', () => {
   it('accepts only well-formed changes of users, and only from administrators', () => {
     const app = new KvsApp();
     const payload = encodeEnvelope({ change: addUser('alice') });
-    expect(() => app.validate(payload, { clusterVersion: 2 })).to.throw('needs cluster version 3');
-    expect(() => app.validate(payload, { clusterVersion: 3 })).to.not.throw();
+    expect(() => app.validate(payload)).to.not.throw();
     expect(app.roleOfCommand(payload)).to.equal('admin');
     expect(app.roleOfCommand(encodeCommand(put('a')))).to.equal('write');
     const bad: readonly unknown[] = [
@@ -207,12 +204,9 @@ describe('the state machine, while users are enabled', () => {
       'enable',
     ];
     for (const change of bad)
-      expect(
-        () => app.validate(encodeEnvelope({ change: change as UserChange }), { clusterVersion: 3 }),
-        JSON.stringify(change),
-      ).to.throw('an envelope');
-    expect(() => app.validate(Uint8Array.of(0, 9, 0, 0, 0, 1), { clusterVersion: CLUSTER_VERSION })).to.throw(
-      'cut short',
-    );
+      expect(() => app.validate(encodeEnvelope({ change: change as UserChange })), JSON.stringify(change)).to.throw(
+        'an envelope',
+      );
+    expect(() => app.validate(Uint8Array.of(0, 9, 0, 0, 0, 1))).to.throw('cut short');
   });
 });

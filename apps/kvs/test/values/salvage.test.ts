@@ -87,7 +87,7 @@ describe('a damaged value, with the file "salvage"', function () {
     using replica = await salvaging();
     const validate = (key: string, end?: string) => (): void => {
       const inner = txn([when(key, '=', { field: 'value', value: bytes('v') }, end)], [put('then')]);
-      replica.app.validate(encodeCommand(txn([], [], [inner])), { clusterVersion: 6 });
+      replica.app.validate(encodeCommand(txn([], [], [inner])));
     };
     expect(validate('bad')).to.throw(CorruptionError);
     expect(validate('a', 'z')).to.throw(CorruptionError);
@@ -99,7 +99,7 @@ describe('a damaged value, with the file "salvage"', function () {
     replica.apply(put('large', 'v'.repeat(2 ** 20)));
     const comparisons = Array.from({ length: 33 }, () => when('large', '!=', { field: 'value', value: bytes('') }));
     const payload = encodeCommand(txn(comparisons, [put('then')]));
-    expect(() => replica.app.validate(payload, { clusterVersion: 6 })).to.throw('compare at most');
+    expect(() => replica.app.validate(payload)).to.throw('compare at most');
   });
 
   it('does not take values for equal because each ends with its own checksum', async () => {

@@ -5,7 +5,6 @@ import {
   ClosedError,
   type ValidationInfo,
   type RaftApp,
-  requireClusterVersion,
   type RestoreCommand,
   type SnapshotSource,
   type StoredSnapshot,
@@ -18,7 +17,6 @@ import { decodeCommand } from './codec/command-codec.js';
 import { decodeQuery } from './codec/query-codec.js';
 import { encodeResult } from './codec/result-codec.js';
 import type { Acquire, Command } from './model/commands.js';
-import { minClusterVersion } from './model/commands-since.js';
 import type { LockListener } from './model/events.js';
 import type { SessionId } from './model/ids.js';
 import type { SessionInfo } from './model/queries.js';
@@ -113,10 +111,9 @@ export class LockApp implements RaftApp {
     this.#onEvents(positionAt(snapshot?.index ?? 0, snapshot?.term ?? 0), [{ type: 'reset' }]);
   }
 
-  /** @throws {RaftError} if this node, or a member with an older build, could not decode the command. */
-  validate(payload: Uint8Array, { clusterVersion }: ValidationInfo): void {
-    const command = decodeCommand(payload);
-    requireClusterVersion(minClusterVersion(command), clusterVersion, `a command of kind ${command.type}`);
+  /** @throws {RaftError} if this node cannot decode the command. */
+  validate(payload: Uint8Array, _info?: ValidationInfo): void {
+    decodeCommand(payload);
   }
 
   /** Records the time that sessions have left. @throws {RaftError} if a write fails. */

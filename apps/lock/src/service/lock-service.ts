@@ -89,7 +89,7 @@ export class LockService implements Disposable {
         confirm: () => leadership.confirm(),
         notLeader: () => leadership.notLeader(),
         expire: (command) => commands.expire(command),
-        checkpoints: sessionCheckpoints(app, group, commands),
+        checkpoints: sessionCheckpoints(app, commands),
       },
       options.sessions,
     );

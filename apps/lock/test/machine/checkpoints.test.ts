@@ -1,4 +1,4 @@
-import { ClusterVersionError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
+import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describe, it } from 'mocha';
@@ -36,11 +36,8 @@ const stateOf = ({ app }: World): Buffer => Buffer.concat([...(app.snapshot().re
 const deadlines = ({ store }: LockApp): number[] => [...store.trees.checkpoints.values()];
 
 describe('checkpoints of sessions in the state', () => {
-  it('require cluster version 5 and integer values', () => {
-    const validate = (clusterVersion: number) => () =>
-      new LockApp().validate(encodeCommand(COMMAND), { clusterVersion });
-    expect(validate(4)).to.throw(ClusterVersionError);
-    expect(validate(5)).not.to.throw();
+  it('require integer values', () => {
+    expect(() => new LockApp().validate(encodeCommand(COMMAND))).not.to.throw();
     for (const change of [
       { clock: -1 },
       { term: 0 },
@@ -81,7 +78,7 @@ describe('checkpoints of sessions in the state', () => {
     }
   });
 
-  it('leave a version 1 state once cleared, which older builds can read', () => {
+  it('leave a version 1 state once cleared', () => {
     const world = checkpointed();
     world.run({ ...COMMAND, sessions: [], cleared: [1, 2].map(sessionId) });
     expect([stateOf(world)[0], hex(stateOf(world))]).to.deep.equal([1, hex(stateOf(opened()))]);

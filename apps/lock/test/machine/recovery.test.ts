@@ -23,8 +23,8 @@ describe('the lock service after a recovery', () => {
     expect(app.session(session)).to.equal(undefined);
     apply(3, RECOVERED, open);
     expect(app.session(session)?.epoch).to.equal(2 ** 36 + 3);
-    expect(() => app.validate(payload, { clusterVersion: 7 }), 'from a client').to.throw();
-    expect(app.commandAfterRestore(2 ** 24)).to.include({ isVersionOnly: true, clusterVersion: 1 });
+    expect(() => app.validate(payload), 'from a client').to.throw();
+    expect(app.commandAfterRestore(2 ** 24)).to.include({ isVersionOnly: true });
   });
 
   it('writes a state that older builds refuse, also after a restore', async () => {

@@ -8,11 +8,10 @@ const TTL = 20_000;
 const GRACE = 5_000;
 
 /** Session 1 holds a lock, and has been idle for long enough to have a checkpoint. */
-async function withIdleHolder(version: number): Promise<Cluster> {
+async function withIdleHolder(): Promise<Cluster> {
   const cluster = await Cluster.start();
   const leader = await cluster.leader();
   await cluster.clock.advance(500);
-  await cluster.done(leader.group.raiseClusterVersion(version));
   await cluster.open(leader, 1, TTL);
   await cluster.done(cluster.acquire(leader, 1, 1, 'a'));
   await cluster.clock.advance(0.65 * TTL);
@@ -40,19 +39,13 @@ async function endAt({ clock }: Cluster, { app }: Node): Promise<number> {
 
 describe('an idle session at a change of leaders', () => {
   it('keeps the time that it had left', async () => {
-    await using cluster = await withIdleHolder(5);
+    await using cluster = await withIdleHolder();
     const begun = cluster.clock.now();
     expect((await endAt(cluster, await replaceLeader(cluster))) - begun).to.be.within(0.35 * TTL, 0.6 * TTL);
   });
 
-  it('gets its full time below cluster version 5', async () => {
-    await using cluster = await withIdleHolder(4);
-    const begun = cluster.clock.now();
-    expect((await endAt(cluster, await replaceLeader(cluster))) - begun).to.be.at.least(TTL);
-  });
-
   it('keeps the time that it had left at a handover, however short it was idle', async () => {
-    await using cluster = await withIdleHolder(5);
+    await using cluster = await withIdleHolder();
     const begun = cluster.clock.now();
     await cluster.keep(await cluster.leader(), 1);
     await cluster.clock.advance(0.4 * TTL);
@@ -60,7 +53,7 @@ describe('an idle session at a change of leaders', () => {
   });
 
   it('ends although leaders change all the time', async () => {
-    await using cluster = await withIdleHolder(5);
+    await using cluster = await withIdleHolder();
     const end = cluster.clock.now() + 0.35 * TTL + GRACE + 3_000;
     while (cluster.clock.now() < end) {
       await handOver(cluster);
@@ -78,7 +71,7 @@ describe('an idle session at a change of leaders', () => {
   };
   for (const [name, request] of Object.entries(requests))
     it(`has its full time from ${name}`, async () => {
-      await using cluster = await withIdleHolder(5);
+      await using cluster = await withIdleHolder();
       const leader = await cluster.leader();
       expect(leader.app.store.trees.checkpoints.size).to.equal(1);
       const sentAt = cluster.clock.now();
@@ -87,7 +80,7 @@ describe('an idle session at a change of leaders', () => {
     });
 
   it('needs no commands while its client renews it in time', async () => {
-    await using cluster = await withIdleHolder(5);
+    await using cluster = await withIdleHolder();
     const leader = await cluster.leader();
     await cluster.keep(leader, 1);
     const { log } = leader.group.consensusState;

@@ -3,6 +3,7 @@ import { lockErrorCode, lockErrorDetails } from '@lolraft/lock-client/internal';
 import { type AppError, NotLeaderError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { decodeCommand } from '../../src/machine/codec/command-codec.js';
 import { Cluster, contextOf, type Node, sessionOf, sid } from './support/cluster.js';
 
 const codeOf = (error: unknown): string | undefined => lockErrorCode(error);
@@ -220,7 +221,13 @@ describe('LockService', () => {
     const begun = end(second);
     await repeat(second);
     await cluster.done(handed);
-    expect(end(second)).to.equal(begun);
+    // The handover has given each session a checkpoint, which its next request clears.
+    const entries = second.group.consensusState.log.cached(begun + 1, end(second), Infinity)!;
+    const types = Array.from(
+      { length: end(second) - begun },
+      (_, i) => decodeCommand(entries.payload(begun + 1 + i)).type,
+    );
+    expect(types).to.deep.equal(Array(3).fill('checkpointSessions'));
     // A retry also reports later changes to the request.
     await cluster.request(second, 'Release', { session: sessionOf(1), request: 1 });
     expect((await cluster.done(cluster.acquire(second, 2, 1, 'a'))).token).to.be.above(token!);

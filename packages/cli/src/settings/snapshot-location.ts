@@ -18,7 +18,7 @@ export function parseSnapshotLocation(text: string): SnapshotLocation {
   if (location.type !== 's3')
     throw new InvalidArgumentError(`snapshots must be ${expected}, not ${JSON.stringify(text)}`);
   const { bucket, prefix, query } = location;
-  // Released versions store snapshots under such a prefix.
+  // Stored by 0.4.0 and earlier: snapshots under a prefix that includes the query.
   return { type: 's3', bucket, prefix: query === undefined ? prefix : `${prefix}?${query}` };
 }
 

@@ -770,7 +770,7 @@ export namespace lol {
                 /** Return the deleted key-value pairs. */
                 prevKv: boolean;
 
-                /** Lifts the limit of 32,768 keys. Needs cluster version 2. */
+                /** Lifts the limit of 32,768 keys. */
                 unbounded: boolean;
 
                 /**
@@ -806,7 +806,7 @@ export namespace lol {
                     /** Return the deleted key-value pairs. */
                     prevKv?: (boolean|null);
 
-                    /** Lifts the limit of 32,768 keys. Needs cluster version 2. */
+                    /** Lifts the limit of 32,768 keys. */
                     unbounded?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -1757,7 +1757,7 @@ export namespace lol {
                 /** Time to live in milliseconds. */
                 ttl: number;
 
-                /** Only for the node that serves etcd's API: the id that this API shows, in decimal. Needs cluster version 5. */
+                /** Only for the node that serves etcd's API: the id that this API shows, in decimal. */
                 alias: string;
 
                 /**
@@ -1790,7 +1790,7 @@ export namespace lol {
                     /** Time to live in milliseconds. */
                     ttl?: (number|null);
 
-                    /** Only for the node that serves etcd's API: the id that this API shows, in decimal. Needs cluster version 5. */
+                    /** Only for the node that serves etcd's API: the id that this API shows, in decimal. */
                     alias?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
@@ -2156,10 +2156,7 @@ export namespace lol {
             interface ILeaseCheckpoint extends lol.kvs.v1.LeaseCheckpoint.$Properties {
             }
 
-            /**
-             * The leader records the deadlines of idle leases, so that the next leader does not restart their TTL. Needs cluster
-             * version 5.
-             */
+            /** The leader records the deadlines of idle leases, so that the next leader does not restart their TTL. */
             class LeaseCheckpoint {
 
                 /**

@@ -39,7 +39,7 @@ export const MAX_TXN_KEYS = 32_768;
 export const MAX_GUARD_NAME_BYTES = 256;
 /** @limit Names of guards in a store, or in each shard. They are never deleted. One more gets `TOO_MANY_GUARDS`. */
 export const MAX_GUARDS = 10_000;
-/** @limit Revisions in the history at cluster version 1. Later versions have no limit. */
+/** @limit Revisions in the history of a new store. `kvs history` can allow more. */
 export const MAX_RETENTION_REVISIONS = 1_000_000;
 /** @limit Milliseconds of the shortest time to live of a lease. */
 export const MIN_LEASE_TTL = 100;

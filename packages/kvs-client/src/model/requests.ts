@@ -113,7 +113,7 @@ export interface CompactRequest {
 
 /** How much history is kept. */
 export interface Retention {
-  /** Changes of this many revisions. For more than 1,000,000 the cluster version must be 2. */
+  /** Changes of this many revisions. */
   readonly revisions: number;
   /** Bytes of keys and replaced values, about. */
   readonly bytes: number;
@@ -135,7 +135,7 @@ export interface LeaseGrantRequest {
   readonly id: number;
   /** Milliseconds. */
   readonly ttl: number;
-  /** Only for the node that serves etcd's API: the id that this API shows, in decimal. Needs cluster version 5. */
+  /** Only for the node that serves etcd's API: the id that this API shows, in decimal. */
   readonly alias?: string;
 }
 

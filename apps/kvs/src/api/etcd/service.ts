@@ -3,7 +3,7 @@ import { GrpcStatus } from '../grpc/status.js';
 import type { NodeMemory } from '../node-memory.js';
 import { NotLeaderError, RaftError } from '@lolraft/raft-core';
 import type { WatchService } from '../../service/watch/watch-service.js';
-import { type EtcdError, etcdError } from './errors.js';
+import { type EtcdError, etcdError, isAuthError } from './errors.js';
 import { asEtcdError } from './failures.js';
 import { numericIdOf } from './methods/members.js';
 import type { Caller, EtcdCall, EtcdStreamHandler, EtcdMethod, EtcdSink, EtcdStream } from './contract.js';
@@ -105,7 +105,7 @@ export class EtcdService {
         }
         return await attempt();
       } catch (error) {
-        if (view === 'own' && callers.mayBeStale(error)) {
+        if (view === 'own' && isAuthError(asEtcdError(error))) {
           view = 'old';
           continue;
         }

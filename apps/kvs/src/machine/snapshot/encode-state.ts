@@ -130,7 +130,7 @@ function writeChanges(items: ItemWriter, format: RecordFormat, history: History,
   }
 }
 
-/** The oldest format version that can represent the state, so that older builds can read it if possible. */
+/** The oldest format version that can represent the state. Every release chooses so, and their bytes must agree. */
 function versionOf({ leases, retention, guards, users, moveRevision }: Store): number {
   if (LEASE_SECTIONS.some((section) => section.count(leases) > 0)) return SECTIONS_STATE_VERSION;
   if (hasBcryptHash(users)) return SECTIONS_STATE_VERSION;

@@ -23,7 +23,7 @@ export const STATE_VERSION = 1;
 /**
  * Adds guards. An item of counts follows the head, with the number of guards. After the changes, each guard has an
  * item, in name order: the length of its UTF-8 name, the name, and the newest token. A state without guards is written
- * in version 1, which older builds can read.
+ * in version 1.
  */
 export const GUARDED_STATE_VERSION = 2;
 

@@ -10,13 +10,12 @@
 //    revisions. The leader writes it if the store or its stored log has a long revision, if the operator demands it,
 //    and if the leader lacks its state. A restore raises the state to `LONG_REVISIONS` if the archive has one.
 // 5. Shards always get long numbers. A group may take over the keys of a lost one, whose revisions it cannot know.
-import type { RestoreCommand } from '@lolraft/raft-core';
+import { CLUSTER_VERSION, type RestoreCommand } from '@lolraft/raft-core';
 import { invariant } from '@lolraft/raft-core/internal';
 
 /** The first byte of the command. No message of Protocol Buffers and no envelope begins with it. */
 const MARK = 1;
 const COMMAND_BYTES = 9;
-const SINCE = 5;
 
 /** The first revision with 15 digits. */
 export const LONG_REVISIONS = 1e14;
@@ -41,7 +40,7 @@ export function newRevisionsCommand(now: number, length: 'short' | 'long'): Rest
   invariant(number >= LONG_REVISIONS === (length === 'long'), 'a number of new revisions has the wrong length');
   const payload = Buffer.alloc(COMMAND_BYTES, MARK);
   payload.writeBigUInt64LE(BigInt(number), 1);
-  return { payload, clusterVersion: SINCE };
+  return { payload, clusterVersion: CLUSTER_VERSION };
 }
 
 /** The number of such a command; undefined for every other command. */

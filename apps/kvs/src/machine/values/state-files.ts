@@ -9,7 +9,6 @@ import {
 } from '@lolraft/raft-core';
 import { type ErasureContext, waitAtMost, errorMessage } from '@lolraft/raft-core/internal';
 import { decodeState } from '../snapshot/decode-state.js';
-import { STATE_FILES_SINCE } from '../state/commands-since.js';
 import { Store } from '../state/store.js';
 import type { Version } from '../tree/version.js';
 import { checkValues } from './check-values.js';
@@ -46,7 +45,8 @@ export interface StateHolder {
 
 /** Takes and opens the checkpoints of a store whose values are in segments, and gives unused space back. */
 export class StateFiles implements DurableState {
-  readonly sinceClusterVersion = STATE_FILES_SINCE;
+  /** A leader of 0.4.0 can keep its group below this version, whose oldest builds cannot open the files. */
+  readonly sinceClusterVersion = 6;
   readonly #folder: SegmentFolder;
   readonly #state: StateHolder;
   /** The segments of the last checkpoint that was begun. */

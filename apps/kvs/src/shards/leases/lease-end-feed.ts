@@ -37,7 +37,7 @@ export class LeaseEndFeed {
     this.#deps = deps;
   }
 
-  /** Whether listeners get every end. Not while the directory is out of reach, or a leader runs an older build. */
+  /** Whether listeners get every end. Not while the directory or a shard's leader is out of reach. */
   get isComplete(): boolean {
     return this.#isComplete;
   }

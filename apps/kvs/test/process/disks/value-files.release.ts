@@ -7,7 +7,7 @@ import { compareKey, getKey, KvsClient, putKey } from '@lolraft/kvs-client';
 import { encodeQuery } from '@lolraft/kvs-client/internal';
 import { RaftError } from '@lolraft/raft-core';
 import { DirectoryClient, ShardAdmin } from '@lolraft/sharding';
-import { changedProgram, until } from '@lolraft/tool-process-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { output } from '../../support/call.js';
@@ -19,16 +19,6 @@ const IDS = ['n1', 'n2', 'n3'];
 const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
 const VALUE = 'large'.repeat(4000);
 
-/** `LOL_RELEASED_KVS`, or else this build without cluster version 6 and without files of values. */
-async function olderBuild(): Promise<string> {
-  return (
-    process.env['LOL_RELEASED_KVS'] ??
-    changedProgram(new URL('../../../src/main.js', import.meta.url), (_address, text) =>
-      text.replace(/CLUSTER_VERSION_MAX = \d+/, 'CLUSTER_VERSION_MAX = 5').replace('folders.of(id)', 'undefined'),
-    )
-  );
-}
-
 function refused(error: unknown): false {
   if (error instanceof RaftError) return false;
   throw error;
@@ -38,21 +28,13 @@ const on = (each: Fleet): string[] => ['--endpoints', each.node('n1').address, '
 describe('kvs serve and its files of values', function () {
   this.timeout(300_000);
 
-  it('upgrades under load, starts from its files, and repairs damage from a peer', async () => {
-    const older = await olderBuild();
-    await using fleet = await Fleet.bootstrap(IDS, [], older);
+  it('starts from its files under load, and repairs damage from a peer', async () => {
+    await using fleet = await Fleet.bootstrap(IDS);
     await using load = new RecordedLoad(fleet, IDS);
     const endpoints = fleet.addressesOf(...IDS);
     await using client = new KvsClient({ transport: fleet.transport, endpoints, timeout: 60_000 });
     const { address, dataDir } = fleet.node('n1');
     const folder = path.join(dataDir, 'state', 'main');
-    const first = fleet.client('n1');
-    const restart = async (id: string, program?: string): Promise<void> => {
-      await fleet.kill(id);
-      fleet.programs.set(id, program);
-      await fleet.start(id);
-      await load.more(4);
-    };
     const servesValue = (): Promise<boolean> =>
       fleet
         .client('n1')
@@ -60,18 +42,14 @@ describe('kvs serve and its files of values', function () {
         .then(({ value }) => Buffer.from(value).includes(VALUE), refused);
 
     await client.put('large', VALUE);
-    for (const id of IDS) await restart(id);
-    await first.takeSnapshot(address);
-    await restart('n1', older);
-    await until(servesValue, 'the older build has read the snapshot');
-    await restart('n1');
-    await until(() => first.raiseClusterVersion(6).then(() => true, refused), 'the version is raised');
-    const { commitIndex } = await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
-    await fleet.waitForStatus('n1', 'has applied that', ({ appliedIndex }) => appliedIndex > commitIndex + 20);
-    await first.takeSnapshot(address);
+    await until(servesValue, 'n1 has the value');
+    await load.more(20);
+    await fleet.client('n1').takeSnapshot(address);
 
     const names = readdirSync(folder);
-    await restart('n1');
+    await fleet.kill('n1');
+    await fleet.start('n1');
+    await load.more(4);
     await until(servesValue, 'n1 has opened its files');
     expect(readdirSync(folder)).to.include.members(names);
 
@@ -87,16 +65,14 @@ describe('kvs serve and its files of values', function () {
   });
 
   for (const flags of [[], ['--shards', '1']])
-    it(`restores to version 6, and reports damage that nobody reads ${flags.join(' ')}`, async () => {
+    it(`restores a backup, and reports damage that nobody reads ${flags.join(' ')}`, async () => {
       await using old = await Fleet.bootstrap(['n1']);
       const file = path.join(old.folder, 'backup.kvs');
       await output(['put', 'large', VALUE, ...on(old)]);
       await output(['snapshot', 'save', file, ...on(old)]);
       await using fleet = await Fleet.bootstrap(['n1'], [...flags, '--restore', file]);
       const folder = path.join(fleet.node('n1').dataDir, 'state', 'main');
-      await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
       expect(await output(['get', 'large', ...on(fleet)])).to.include(VALUE);
-      // The status shows a version before it is applied. Only after that does the log begin at a checkpoint.
       await output(['put', 'later', 'x', ...on(fleet)]);
       await fleet.client('n1').takeSnapshot(fleet.node('n1').address);
       await fleet.kill('n1');
@@ -117,7 +93,6 @@ describe('kvs serve and its files of values', function () {
       const { address, dataDir } = fleet.node('n1');
       const folder = path.join(dataDir, 'state', 'main');
       await using client = new KvsClient({ transport: fleet.transport, endpoints: [address], timeout: 60_000 });
-      await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
       await client.put('large', VALUE);
       await fleet.client('n1').takeSnapshot(address);
       await client.txn([], [getKey('large'), putKey('count', '0')]);
@@ -144,7 +119,6 @@ describe('kvs serve and its files of values', function () {
     const { address, dataDir } = fleet.node('n1');
     const folder = path.join(dataDir, 'state', 'main');
     await using client = new KvsClient({ transport: fleet.transport, endpoints: [address], timeout: 60_000 });
-    await fleet.waitForStatus('n1', 'is raised', (status) => status.clusterVersion === 6);
     await client.put('large', VALUE);
     await fleet.client('n1').takeSnapshot(address);
     await client.put('before', 'kept');

@@ -1,3 +1,4 @@
+import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import { changedProgram } from '@lolraft/tool-process-kit';
 
 interface Patch {
@@ -10,16 +11,19 @@ interface Patch {
 
 const CORE = '/raft-core/';
 
+/** The cluster version that only the next build supports. */
+export const NEXT_VERSION = CLUSTER_VERSION_MAX + 1;
+
 /**
- * The next build knows cluster version 11, which has a new entry kind: each new leader begins its term with such an
- * entry. Before the raise it writes the same as this build. It also treats guarded changes as commands of version 11.
+ * The next version has a new entry kind: each new leader begins its term with such an entry. Before the raise, the next
+ * build writes the same as this one. It also treats guarded changes as commands of that version.
  */
 const PATCHES: readonly Patch[] = [
   {
     folder: CORE,
     file: '/model/versions.js',
-    from: 'export const CLUSTER_VERSION_MAX = 10;',
-    to: 'export const CLUSTER_VERSION_MAX = 11;',
+    from: `export const CLUSTER_VERSION_MAX = ${CLUSTER_VERSION_MAX};`,
+    to: `export const CLUSTER_VERSION_MAX = ${NEXT_VERSION};`,
   },
   { folder: CORE, file: '/model/versions.js', from: "export const BUILD = '", to: "export const BUILD = 'next-" },
   {
@@ -28,14 +32,27 @@ const PATCHES: readonly Patch[] = [
     from: 'export function isEntryKind(kind) {',
     to: 'export function isEntryKind(kind) { if (kind === 77) return true;',
   },
-  { folder: CORE, file: '/model/features.js', from: 'entryKinds: {', to: 'entryKinds: { 77: 11,' },
+  { folder: CORE, file: '/model/features.js', from: 'entryKinds: {', to: `entryKinds: { 77: ${NEXT_VERSION},` },
   {
     folder: CORE,
     file: '/consensus/election/first-entries.js',
-    from: 'record === undefined ? [NOOP] :',
-    to: 'record === undefined ? [s.configuration.clusterVersion >= 11 ? { ...NOOP, kind: 77 } : NOOP] :',
+    from: 'return [...entries, NOOP];',
+    to: `return [...entries, s.configuration.clusterVersion >= ${NEXT_VERSION} ? { ...NOOP, kind: 77 } : NOOP];`,
   },
-  { folder: '/kvs/', file: '/machine/state/commands-since.js', from: 'guarded: 1', to: 'guarded: 11' },
+  {
+    folder: '/kvs/',
+    file: '/machine/app.js',
+    from: 'export class KvsApp {',
+    to: "import { requireClusterVersion } from '@lolraft/raft-core'; export class KvsApp {",
+  },
+  {
+    folder: '/kvs/',
+    file: '/machine/app.js',
+    from: 'validate(payload) {',
+    to: `validate(payload, { clusterVersion }) {
+      if (readCommand(payload).request?.type === 'guarded')
+        requireClusterVersion(${NEXT_VERSION}, clusterVersion, 'a guarded change');`,
+  },
 ];
 
 let built: Promise<string> | undefined;

@@ -15,27 +15,27 @@ export interface Node {
 interface ClusterOptions extends Partial<KvsServiceOptions> {
   /** Whether nodes forward calls to the leader. */
   readonly forward?: boolean;
-  /** The cluster versions that each node's build supports. */
-  readonly builds?: Readonly<Record<string, VersionRange>>;
+  /** The cluster versions that the nodes support at their first start. */
+  readonly build?: VersionRange;
   /** A member that does not start with the others. */
   readonly absent?: string;
 }
 
 /** Nodes of the key-value server, on a clock that the test advances. A restart upgrades a node to this build. */
-export class Cluster extends MemoryCluster<Node, ClusterOptions['builds']> {
+export class Cluster extends MemoryCluster<Node, VersionRange> {
   declare readonly clock: VirtualClock;
   #options: ClusterOptions = {};
 
-  static async start(count = 3, { builds, absent, ...options }: ClusterOptions = {}): Promise<Cluster> {
+  static async start(count = 3, { build, absent, ...options }: ClusterOptions = {}): Promise<Cluster> {
     const cluster = new Cluster({ name: 'kvs', ids: nodeIds(count), clock: new VirtualClock() });
     cluster.#options = options;
     if (absent !== undefined) await cluster.recordMembers();
-    for (const id of cluster.ids) if (id !== absent) await cluster.start([id], builds);
+    for (const id of cluster.ids) if (id !== absent) await cluster.start([id], build);
     await cluster.leader();
     return cluster;
   }
 
-  protected async createNode(defaults: NodeDefaults, builds: ClusterOptions['builds']): Promise<Node> {
+  protected async createNode(defaults: NodeDefaults, build?: VersionRange): Promise<Node> {
     const { id, clock } = defaults;
     const { forward = false, quotaBytes = 2 ** 30, ...options } = this.#options;
     const app = new KvsApp({ quotaBytes, onWarning: () => undefined });
@@ -52,7 +52,7 @@ export class Cluster extends MemoryCluster<Node, ClusterOptions['builds']> {
           return [service.mounted];
         },
       },
-      builds?.[id],
+      build,
     );
     return { id, host, app, service: service! };
   }

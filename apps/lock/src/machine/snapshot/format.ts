@@ -31,7 +31,7 @@ export const STATE_VERSION = 3;
  * must refuse that state, because they would grant lower tokens.
  */
 export const VERSION_WITHOUT_RECOVERY = 2;
-/** A state without checkpoints is written in this version, which builds before cluster version 5 read too. */
+/** A state without checkpoints is written in this version. Every release does so, and their bytes must agree. */
 export const VERSION_WITHOUT_CHECKPOINTS = 1;
 
 /** The maximum size of an item. */

@@ -1,5 +1,5 @@
-import type { RestoreCommand } from '@lolraft/raft-core';
-import { eraOf, ERAS_SINCE } from '@lolraft/raft-core/internal';
+import { CLUSTER_VERSION, type RestoreCommand } from '@lolraft/raft-core';
+import { eraOf } from '@lolraft/raft-core/internal';
 import type { LockEvent } from '../model/events.js';
 import type { EntryPosition } from './machine.js';
 import { endSessions } from './sessions.js';
@@ -9,10 +9,10 @@ import type { Store } from './store.js';
 /** No client can send this byte as a command, because it fails validation. */
 const MARK = 0xff;
 
-/** A restore needs no command, because `restoredState` has no sessions. So it still works with older builds. */
+/** A restore needs no command, because `restoredState` has no sessions. */
 export function recoveryCommand(term: number): RestoreCommand {
   const isRecovered = eraOf(term) > 0;
-  return { payload: Uint8Array.of(MARK), isVersionOnly: !isRecovered, clusterVersion: isRecovered ? ERAS_SINCE : 1 };
+  return { payload: Uint8Array.of(MARK), isVersionOnly: !isRecovered, clusterVersion: CLUSTER_VERSION };
 }
 
 export function isRecoveryCommand(payload: Uint8Array): boolean {

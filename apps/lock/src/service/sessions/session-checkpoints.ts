@@ -1,7 +1,5 @@
 import type { LockApp } from '../../machine/index.js';
-import { CHECKPOINTS_SINCE } from '../../machine/model/commands-since.js';
 import type { Commands } from '../commands.js';
-import type { LockGroup } from '../lock-group.js';
 import type { SessionCheckpoints } from './session-keeper.js';
 
 /**
@@ -13,10 +11,9 @@ import type { SessionCheckpoints } from './session-keeper.js';
  *   later one has the new deadline: `Commands.runFor` renews the session before and after the command.
  * - A request without a command, `KeepAlive` or a repeated `Acquire`, goes through `LeaseKeeper.keepAlive`.
  */
-export function sessionCheckpoints(app: LockApp, group: LockGroup, commands: Commands): SessionCheckpoints {
+export function sessionCheckpoints(app: LockApp, commands: Commands): SessionCheckpoints {
   return {
-    // eslint-disable-next-line no-restricted-properties -- callers may implement the released type `LockGroup`
-    isEnabled: () => group.consensusState.configuration.clusterVersion >= CHECKPOINTS_SINCE,
+    isEnabled: () => true,
     isRenewedHere: (id, epoch) => app.store.session(id)?.epoch === epoch,
     isEmpty: () => app.store.trees.checkpoints.size === 0,
     clock: () => app.store.clock,

@@ -375,7 +375,7 @@ export class LockSimulation {
       query: (request) => app.query(request),
       install: (snapshot) => app.install(snapshot),
       snapshot: () => app.snapshot(),
-      validate: (payload, terms) => app.validate(payload, terms),
+      validate: (payload) => app.validate(payload),
     };
   }
 

@@ -34,10 +34,10 @@ async function textOf(page: string): Promise<string> {
 export class ThreeProcesses extends ProcessCluster {
   #opened: RaftClient | undefined;
 
-  static async start(program = PROGRAM): Promise<ThreeProcesses> {
+  static async start(): Promise<ThreeProcesses> {
     const cluster = await new ThreeProcesses().add('n0', 'n1', 'n2');
     return cluster.startAll(
-      ({ id }) => cluster.#commandOf(id, program),
+      ({ id }) => cluster.#commandOf(id),
       () => cluster.whenLed(),
     );
   }
@@ -47,14 +47,8 @@ export class ThreeProcesses extends ProcessCluster {
     return this.#opened;
   }
 
-  #commandOf(id: string, program: string): Command {
-    return this.serveCommand(program, id, '--http-listen', `127.0.0.1:${this.node(id).httpPort}`);
-  }
-
-  /** Ends a node, starts it with this program, and waits until it follows or leads. */
-  async restartWith(n: number, program = PROGRAM): Promise<void> {
-    await this.restart(`n${n}`, this.#commandOf(`n${n}`, program));
-    await this.whenLed();
+  #commandOf(id: string): Command {
+    return this.serveCommand(PROGRAM, id, '--http-listen', `127.0.0.1:${this.node(id).httpPort}`);
   }
 
   /** Waits until the running nodes agree on a leader, and returns its id. */

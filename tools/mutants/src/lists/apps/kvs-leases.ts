@@ -4,7 +4,6 @@ const kvs = mutantsOf('apps/kvs/src');
 const kit = mutantsOf('packages/app/src/parts');
 const EARLY = 'kvs: no key of a lease goes before the time promised to its owner';
 const TOGETHER = 'kvs: all keys of a lease go at one revision, and no others';
-const WAY_BACK = 'kvs: an upgraded store can go back until it uses a new feature';
 const ALIASES = 'kvs: a 64-bit lease id is shown as it was given, and names no other lease';
 const OLD_BUILDS = 'rule 20: nothing is written that a member cannot read';
 
@@ -88,13 +87,6 @@ export const KVS_LEASES: readonly Mutant[] = [
     '',
   ),
   kvs(
-    'a-lease-within-a-transaction-is-let-in-too-early',
-    OLD_BUILDS,
-    'machine/state/commands-since',
-    "case 'txn':\n      return Math.max(since, sinceOfOperation(command));",
-    "case 'txn':\n      return since;",
-  ),
-  kvs(
     'leases-are-written-in-an-older-format',
     OLD_BUILDS,
     'machine/snapshot/encode-state',
@@ -140,25 +132,4 @@ export const KVS_LEASES: readonly Mutant[] = [
   kit('a-stall-shortens-a-checkpoint', EARLY, 'leases/checkpointer', 'clock + at - now', 'at + this.#offset'),
   kvs('a-client-writes-checkpoints', EARLY, 'machine/app', '&& !this.isOwn(payload)', '&& payload.length === 0'),
   kvs('a-recovered-lease-keeps-its-checkpoint', EARLY, 'machine/state/store', 'this.#leases.dropCheckpoints();', ''),
-  kvs(
-    'a-checkpoint-raises-the-cluster-version',
-    WAY_BACK,
-    'machine/app',
-    " && command?.type !== 'leaseCheckpoint'",
-    '',
-  ),
-  kvs(
-    'a-used-store-gets-the-version-of-a-new-one',
-    WAY_BACK,
-    'service/store-version',
-    'if (readNewRevisions(entries.payload(index)) === undefined) return false;',
-    'if (entries.kind(index) === EntryKind.Command) continue;',
-  ),
-  kvs(
-    'a-store-without-leases-lets-them-in-too-early',
-    OLD_BUILDS,
-    'machine/state/commands-since',
-    'leases.size > 0 ? SINCE.leaseGrant : 0',
-    'leases.size >= 0 ? SINCE.leaseGrant : 0',
-  ),
 ];

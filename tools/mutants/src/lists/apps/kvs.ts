@@ -43,11 +43,4 @@ export const KVS: readonly Mutant[] = [
     'compactRevision: this.#compactRevision,\n      retention: this.#retention,\n      guards: this.#guards.clone(),',
     'compactRevision: this.#compactRevision,\n      retention: this.#retention,\n      guards: this.#guards,',
   ),
-  kvs(
-    'any-command-is-let-into-an-older-cluster',
-    'rule 20',
-    'machine/app',
-    "requireClusterVersion(since, clusterVersion, `a command of kind ${command?.type ?? userChange?.type ?? ''}`);",
-    '',
-  ),
 ];

@@ -207,11 +207,4 @@ export const RESTORE: readonly Mutant[] = [
     'this.#recheckClusterVersion(this.#proposals.takeQueued()),',
     'this.#proposals.takeQueued(),',
   ),
-  machine(
-    'any-command-is-let-into-an-older-lock-service',
-    'rule 20',
-    'lock-app',
-    'requireClusterVersion(minClusterVersion(command), clusterVersion, `a command of kind ${command.type}`);',
-    '',
-  ),
 ];

@@ -12,8 +12,7 @@ import {
   type WriteResult,
 } from '@lolraft/raft-core';
 import type { PeerCertificate } from 'node:tls';
-import { type KvsGroup, type Lessor, LocalStore, retryUntilVersionRaised } from '../../../service/local-store.js';
-import { USERS_SINCE } from '../../../machine/state/commands-since.js';
+import { type KvsGroup, type Lessor, LocalStore } from '../../../service/local-store.js';
 import type { Bounds } from '../../../machine/tree/keys.js';
 import type { Store } from '../../../machine/state/store.js';
 import { proofOf } from '../../../machine/users/requests.js';
@@ -22,10 +21,9 @@ import { Passwords } from '../../../machine/users/passwords.js';
 import { mayReadLeasedKeys, mayTouchKeysOf } from '../../../machine/users/rights.js';
 import { Tokens } from '../../../machine/users/tokens.js';
 import type { UserChange } from '../../../machine/users/user-change.js';
-import { FIRST_REVISION, NODE, type Users } from '../../../machine/users/users.js';
+import { NODE, type Users } from '../../../machine/users/users.js';
 import { CertifiedUser, type Credential, tokenOf } from './credential.js';
-import { EtcdError, isAuthError, etcdError } from '../errors.js';
-import { asEtcdError } from '../failures.js';
+import { EtcdError, etcdError } from '../errors.js';
 import { STATS_QUERY } from '../../../machine/state/stats-query.js';
 
 /** The maximum number of attempts of a call, if users or roles change while it is in flight. */
@@ -77,11 +75,11 @@ export class Authenticator {
 
   /**
    * Compaction destroys the history of all keys, so of etcd's users only root may ask for it. The state machine lets
-   * every user compact, as older builds do. So this node first catches up with the leader.
+   * every user compact, because stored logs must replay unchanged. So this node first catches up with the leader.
    * @throws {EtcdError | RaftError}
    */
   async checkCompaction(credential: Credential | undefined): Promise<void> {
-    if (this.#mayHaveUsers) await this.catchUp();
+    await this.catchUp();
     if (this.users.areEnabled && !this.users.isRoot(this.userOf(credential))) throw etcdError('permissionDenied');
   }
 
@@ -90,7 +88,7 @@ export class Authenticator {
    * @throws {EtcdError | RaftError}
    */
   async checkLeaseList(credential: Credential | undefined): Promise<void> {
-    if (this.#mayHaveUsers) await this.catchUp();
+    await this.catchUp();
     if (!this.users.areEnabled) return;
     const work = mayReadLeasedKeys(this.#deps.state().clone(), this.userOf(credential), new WorkBudget());
     if (!(await new TimeSlicer().complete(work))) throw etcdError('permissionDenied');
@@ -152,7 +150,6 @@ export class Authenticator {
 
   /** @returns the token of a user; undefined if users are not enabled. @throws {EtcdError | RaftError} */
   async logIn(name: string, password: string): Promise<string | undefined> {
-    if (!this.#mayHaveUsers) return undefined;
     await this.catchUp();
     if (!this.users.areEnabled) return undefined;
     const user = this.users.users.get(name);
@@ -164,20 +161,10 @@ export class Authenticator {
     throw etcdError('authenticationFailed');
   }
 
-  /** Whether there may be users: known here, or at the leader. */
-  get #mayHaveUsers(): boolean {
-    return this.users.revision > FIRST_REVISION || this.#deps.group.status().clusterVersion >= USERS_SINCE;
-  }
-
   /** Waits until this node has caught up with the leader. @throws {RaftError} @returns the store's revision then. */
   async catchUp(): Promise<number> {
     await this.#deps.group.read(STATS_QUERY);
     return this.#deps.state().revision;
-  }
-
-  /** Whether a rejection may be caused by stale state on this node. */
-  mayBeStale(error: unknown): boolean {
-    return isAuthError(asEtcdError(error)) && this.#mayHaveUsers;
   }
 
   /** The store, for this caller. @param lessor Default: that of this node. */
@@ -206,7 +193,7 @@ export class Authenticator {
   /** Changes users or roles, for this caller. @throws {EtcdError | RaftError} @returns the store's revision. */
   async change(credential: Credential | undefined, change: UserChange): Promise<number> {
     const write = (payload: Uint8Array, caller?: string): Promise<WriteResult> =>
-      retryUntilVersionRaised(() => this.#group.write(payload, { credential: caller, timeout: CHANGE_MS }));
+      this.#group.write(payload, { credential: caller, timeout: CHANGE_MS });
     const { value } = this.users.areEnabled
       ? await this.#sendAsUser(credential, (voucher) => write(encodeEnvelope({ voucher, change })))
       : await write(encodeEnvelope({ change }), tokenOf(credential));

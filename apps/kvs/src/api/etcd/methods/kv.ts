@@ -96,7 +96,7 @@ export async function deleteRange(
   const deletion = deletionOf(request);
   const { revision, result } = await store.change(deletion, NO_OPTIONS).catch((error: unknown) => {
     if (!(error instanceof KvsError) || error.code !== 'TOO_MANY_KEYS') throw error;
-    // The first attempt lacks `unbounded`: older members do not know it, and most deletions are small.
+    // The first attempt lacks `unbounded`, which a leader of 0.4.0 refuses at cluster version 1.
     return store.change({ ...deletion, unbounded: true }, NO_OPTIONS);
   });
   return { revision, body: { deleted: result.deleted, prev_kvs: result.prevKvs.map(keyValueOf) } };
