@@ -179,8 +179,8 @@ function steps(scale) {
     },
     {
       name: 'chaos-builds',
-      what: 'kvs processes of this build and of the released 9881a79 in one cluster, under faults',
-      command: ['node', 'tools/chaos/chaos.mjs', '--released', '9881a79', '--seconds', count(900)],
+      what: 'kvs processes of this build and of the released 5959b355 in one cluster, under faults',
+      command: ['node', 'tools/chaos/chaos.mjs', '--released', '5959b355', '--seconds', count(900)],
       resultLines: /everything held|FAILED/,
     },
     {

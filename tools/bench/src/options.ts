@@ -35,7 +35,7 @@ const GOALS_PARTS = [
   'limits',
 ] as const;
 export type GoalsPart = (typeof GOALS_PARTS)[number];
-const DEFAULT_AGAINST = '1e64c76e';
+const DEFAULT_AGAINST = '5959b355';
 
 const LINKS_PARTS = ['log', 'snapshot', 'large-write', 'slow-call', 'first-write', 'failover'] as const;
 export type LinksPart = (typeof LINKS_PARTS)[number];

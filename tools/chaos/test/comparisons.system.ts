@@ -35,7 +35,7 @@ describe('a mixed cluster', () => {
   it('has both builds at all times, and moves the other nodes between them', () => {
     const runtimes = { ...OWN_RUNTIME, released: a, current: b };
     const names = [0, 1, 2].map((restarts) => starts(restarts).map((start) => buildFor(runtimes, start).name));
-    expect(names.map((each) => each.join(''))).to.deep.equal(['abb', 'aab', 'abb']);
+    expect(names.map((each) => each.join(''))).to.deep.equal(['aab', 'abb', 'aab']);
   });
 });
 

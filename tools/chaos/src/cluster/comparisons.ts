@@ -26,11 +26,10 @@ export async function checkComparisons(cluster: ChaosCluster, bound: number, bas
   cluster.checkNoDivergence();
   if (baseline !== undefined && !cluster.isMixed && (await hasProof(cluster, baseline))) return;
   if (cluster.hasReleased) {
-    // A released build gives no digests and a copy has no vote, so a majority may be impossible here.
-    await compareAfterRestart(cluster, bound, ({ state }) => state !== undefined);
+    await compareAfterRestart(cluster, bound);
     cluster.dropReleased();
   }
-  await compareAfterRestart(cluster, bound, ({ state }) => state === 'majority');
+  await compareAfterRestart(cluster, bound);
 }
 
 /** Whether a majority has agreed in each group since the baseline, and on a state at any time. */
@@ -45,19 +44,10 @@ async function hasProof(cluster: ChaosCluster, baseline: Baseline): Promise<bool
 
 type Counts = (report: StoredReport) => boolean;
 
-async function compareAfterRestart(cluster: ChaosCluster, bound: number, counts: Counts): Promise<void> {
+async function compareAfterRestart(cluster: ChaosCluster, bound: number): Promise<void> {
   const open = new Map(await takeBaseline(cluster));
   await cluster.restartAll();
-  const [first = ''] = cluster.ids;
-  const isDone = async (): Promise<boolean> => {
-    // A released build appends no marks. It hands its leadership over when it shuts down.
-    for (const { group } of cluster.hasReleased ? open.keys() : []) {
-      if ((await cluster.status(first, group))?.role !== 'leader') continue;
-      await cluster.terminate(first);
-      await cluster.launch(first);
-    }
-    return removeCompared(cluster, open, counts);
-  };
+  const isDone = (): Promise<boolean> => removeCompared(cluster, open, ({ state }) => state === 'majority');
   const what = (): string =>
     'the replicas of each group have compared their state. Missing: ' +
     [...open].map(([{ group, nodes }, index]) => `${group} on ${nodes.join(' ')} after entry ${index}`).join(', ');

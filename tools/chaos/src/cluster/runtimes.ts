@@ -46,11 +46,12 @@ export function engineFor({ engines }: Runtimes, { position, restarts }: Start):
 
 /**
  * The first node always runs the released build and the last one never, so the cluster is mixed at all times. The
- * others change their build at each start, as in an upgrade and its rollback.
+ * others change their build at each start, as in an upgrade and its rollback. They begin with the released one, so
+ * every new group has a member of that build, and begins at a cluster version that both builds support.
  */
 export function buildFor({ current, released = current }: Runtimes, { position, nodes, restarts }: Start): Executable {
   if (position === 0) return released;
-  return position === nodes - 1 || restarts % 2 === 0 ? current : released;
+  return position === nodes - 1 || restarts % 2 === 1 ? current : released;
 }
 
 /**
