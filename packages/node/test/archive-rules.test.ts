@@ -54,7 +54,7 @@ describe('the rules of an archive', () => {
 
   it('prunes although the first backup of the leader fails', async () => {
     const deps = await withBackups(10);
-    const options = { upload: undefined, barrier: () => Promise.resolve(), mayRollBack: () => false };
+    const options = { upload: undefined, barrier: () => Promise.resolve() };
     startLeaderWork(deps, { ...options, source: failingSource(11), onDivergence: ignore });
     await until(() => deps.report.prunedAt !== undefined, 'the pruning');
     expect((await listBackups(deps.archive, 'h')).map(({ index }) => index))

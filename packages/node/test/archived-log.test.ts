@@ -45,7 +45,7 @@ const scheduleOf = (options = {}) => readBackup({ to: '/archive', ...options }, 
 
 function prunerOf(archive: Archive, options: Partial<PruningOptions> = {}): () => Promise<void> {
   const { signal } = new AbortController();
-  const usual = { schedule: scheduleOf(), mayRollBack: () => false, onDamage: () => undefined };
+  const usual = { schedule: scheduleOf(), onDamage: () => undefined };
   const pruning = new Pruning({ archive, history: 'h', signal, ...usual, ...options });
   return () => pruning.run(newBackup({ history: 'h', index: 0, date: 0, size: 1, version: '1' }));
 }
@@ -93,23 +93,21 @@ describe('the merging of an archived log', () => {
     const before = await contents(archive);
     archive.cutsOff = true;
     await rejects(prunerOf(archive)(), { code: 'CORRUPTION' });
-    await rejects(prunerOf(archive, { mayRollBack: () => true })(), { code: 'CORRUPTION' });
+    await rejects(prunerOf(archive, { schedule: scheduleOf({ prune: false }) })(), { code: 'CORRUPTION' });
     archive.cutsOff = false;
     await prunerOf(archive)();
     expect(await contents(archive)).to.deep.equal(before);
   });
 
-  it('deletes no original while a member may roll back, or if pruning is off', async () => {
-    for (const options of [{ mayRollBack: () => true }, { schedule: scheduleOf({ prune: false }) }]) {
-      const archive = await filled(130);
-      const originals = await listed(archive);
-      await prunerOf(archive, options)();
-      expect(await listed(archive))
-        .to.include.deep.members(originals)
-        .and.have.length.above(130);
-      await prunerOf(archive)();
-      expect(archive.objects.size).to.be.below(15);
-    }
+  it('deletes no original if pruning is off', async () => {
+    const archive = await filled(130);
+    const originals = await listed(archive);
+    await prunerOf(archive, { schedule: scheduleOf({ prune: false }) })();
+    expect(await listed(archive))
+      .to.include.deep.members(originals)
+      .and.have.length.above(130);
+    await prunerOf(archive)();
+    expect(archive.objects.size).to.be.below(15);
   });
 
   it('leaves a damaged segment, and merges around it', async () => {

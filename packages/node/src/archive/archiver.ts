@@ -46,8 +46,6 @@ import { SwitchBackup } from './switch-backup.js';
 /** Milliseconds that a shutdown waits for the last upload of the log. */
 const FLUSH_TIMEOUT = 3_000;
 const BARRIER_TIMEOUT = 10_000;
-/** The cluster version since which all builds expect that segments are merged while they read them. */
-const MERGES_SINCE = 8;
 
 export interface ArchiverOptions extends Omit<RecordOptions, 'origin'> {
   readonly archive: Archive;
@@ -243,8 +241,6 @@ export class Archiver {
         stop.abort();
         check.leave(history);
       },
-      mayRollBack: () =>
-        check.records.record?.isUpgraded !== false && group.configuration.clusterVersion < MERGES_SINCE,
     });
     return { key, history, stop, upload, startedAt: performance.now() };
   }

@@ -27,8 +27,6 @@ export interface HistoryFacts extends ClusterLabel {
   /** When the record was written, in milliseconds since 1970. */
   readonly date: number;
   readonly parent?: ParentLink | undefined;
-  /** Whether a build without records began the history, so that the members may go back to that build. */
-  readonly isUpgraded: boolean;
 }
 
 export interface HistoryRecord extends HistoryFacts {

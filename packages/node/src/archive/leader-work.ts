@@ -19,7 +19,6 @@ export interface LeaderOptions {
   readonly barrier: () => Promise<unknown>;
   /** Called if the history has another log than this node. Nothing is stored in it then. */
   readonly onDivergence: () => void;
-  readonly mayRollBack: () => boolean;
 }
 
 /** Runs the leader's jobs until the signal fires. Each has its own loop, so that a slow one delays no other. */
@@ -55,20 +54,19 @@ function uploadLog(deps: ArchiveDeps, upload: LogUpload, { barrier, onDivergence
   });
 }
 
-function prune(deps: ArchiveDeps, backups: Backups, { upload, mayRollBack }: LeaderOptions): Promise<void> {
+function prune(deps: ArchiveDeps, backups: Backups, { upload }: LeaderOptions): Promise<void> {
   const { report, schedule, signal } = deps;
   const onDamage = ({ index }: Segment): void => {
     if (upload !== undefined) upload.hasGap ||= index > (backups.verified?.index ?? 0);
   };
-  const pruning = new Pruning({ ...deps, mayRollBack, onDamage });
+  const pruning = new Pruning({ ...deps, onDamage });
   let done: string | undefined;
   let pausedUntil = 0;
   return repeat(deps, 'pruning', MAX_RETRY, async () => {
     const { verified } = backups;
     if (verified === undefined) return POLL_INTERVAL;
-    const due = [verified.name, mayRollBack(), Math.floor((upload?.segments ?? 0) / UPLOADS_PER_MERGE)].join();
-    const keepsOriginals = !schedule.prune || mayRollBack();
-    if (due !== done && !(keepsOriginals && performance.now() < pausedUntil)) {
+    const due = [verified.name, Math.floor((upload?.segments ?? 0) / UPLOADS_PER_MERGE)].join();
+    if (due !== done && (schedule.prune || performance.now() >= pausedUntil)) {
       const startedAt = performance.now();
       await pruning.run(verified);
       done = due;

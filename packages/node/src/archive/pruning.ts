@@ -10,8 +10,6 @@ import { listVerified, markKey } from './verified.js';
 const WINDOW = 10_000;
 
 export interface PruningOptions extends Pick<ArchiveDeps, 'archive' | 'history' | 'schedule' | 'signal'> {
-  /** Whether a member may go back to a build whose restore does not expect merges. */
-  readonly mayRollBack: () => boolean;
   readonly onDamage: (segment: Segment) => void;
 }
 
@@ -32,15 +30,14 @@ export class Pruning {
 
   /** @param verified the newest backup that was read back. */
   async run(verified: Backup): Promise<void> {
-    const { archive, history, schedule, mayRollBack, signal } = this.#options;
-    const isNew = schedule.prune && verified.name !== this.#verified;
-    if (isNew) await this.#pruneBackups(verified);
-    const mayDelete = schedule.prune && !mayRollBack();
+    const { archive, history, schedule, signal } = this.#options;
+    const mayDelete = schedule.prune;
+    if (mayDelete && verified.name !== this.#verified) await this.#pruneBackups(verified);
     const onDamage = (segment: Segment): void => {
       this.#damaged.add(segment.name);
       this.#options.onDamage(segment);
     };
-    for (let after = mayDelete || isNew ? 0 : this.#mergedUpTo; ; ) {
+    for (let after = mayDelete ? 0 : this.#mergedUpTo; ; ) {
       const segments = await listSegments(archive, history, { after, limit: WINDOW }, signal);
       const expired = segments.filter(({ index }) => index <= this.#oldest);
       await deleteAll(archive, expired, signal);

@@ -56,13 +56,7 @@ export class RecordWriter {
       this.record = record;
       return;
     }
-    const facts = {
-      name,
-      app: label.app,
-      parent,
-      date: Date.now(),
-      isUpgraded: record?.isUpgraded ?? backups.length > 0,
-    };
+    const facts = { name, app: label.app, parent, date: Date.now() };
     // The stores are random. Members that write the same facts at once get one id from them, and so one record.
     const seed = JSON.stringify([own.id, stores, ids, name, parent?.history]);
     const newId = createHash('sha256').update(seed).digest('hex').slice(0, 32);

@@ -54,7 +54,7 @@ export async function randomHistories(
     const point = { index, date: now + skew };
     if (!isOld) {
       const ofParent = parent && { history: parent.id, id: undefined, end: parent.writes.at(-1)! };
-      await putRecord(archive, id, 'r', { name, date: point.date - 1, parent: ofParent, isUpgraded: false }, signal);
+      await putRecord(archive, id, 'r', { name, date: point.date - 1, parent: ofParent }, signal);
     }
     await archive.put(newBackup({ ...point, history: id, size: 1, version: '1' }).name, []);
     if (parent !== undefined && !isOld && (parent.name ?? name) === name) parent.isContinued = true;

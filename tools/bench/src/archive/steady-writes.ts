@@ -47,7 +47,6 @@ export class SteadyWrites {
       history: HISTORY,
       schedule,
       signal,
-      mayRollBack: () => false,
       onDamage({ name }) {
         throw new BenchError('LOAD_FAILED', `${name} is damaged: check the disk`);
       },

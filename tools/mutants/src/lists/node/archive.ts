@@ -50,13 +50,6 @@ export const ARCHIVE: readonly Mutant[] = [
   one('no-backup-follows-keep', RULE, 'backups', 'newest.index < this.#source.keptAt() ||', ''),
   one('a-shard-with-a-lower-term-continues-the-archive', RULE, 'positions', 'position.term < term || ', ''),
   one('originals-are-deleted-for-a-damaged-merge', RULE, 'merge', 'if (readBack instanceof Error) throw readBack;', ''),
-  one(
-    'originals-are-deleted-before-the-version-is-raised',
-    RULE,
-    'pruning',
-    'schedule.prune && !mayRollBack()',
-    'schedule.prune || !mayRollBack()',
-  ),
   one('a-merge-spans-a-gap', RULE, 'merge', 'first <= previous.index + 1', 'first <= previous.index + 2'),
   one(
     'the-end-of-a-log-depends-on-the-listing',
