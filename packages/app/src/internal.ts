@@ -78,7 +78,7 @@ export { type KeyFunctions, shardKeyOfCall } from './key-functions.js';
 export { ShardReplica } from './shards/shard-replica.js';
 export { checkShardable, hasEffects, refuseLead } from './shards/shard-runner.js';
 export type { Positioned } from './client/own-writes.js';
-export { WatchStreams } from './client/watch-streams.js';
+export { type ServesWatches, WatchStreams } from './client/watch-streams.js';
 export { watchService } from './live/watch-service.js';
 export { type LimitStatus, limitStatuses } from './machine/limit-usage.js';
 export { type AppReport, combineReports, combineStatus, decodeFailure, type EncodedFailure } from './status.js';

@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
 /** The service behind `watch`. The first result of a watch is linearizable. */
 export const WATCH_SERVICE = 'lol.app.v1.App';
-/** For older builds: a stream for one watch. Its request is that of a query, and its items are results. */
+/** For clients before 0.3.0: a stream for one watch. Its request is that of a query, and its items are results. */
 export const WATCH_METHOD = 'Watch';
 /**
  * A duplex stream for all watches of a client in one group. The client's first message is the name of the group, or

@@ -1,10 +1,7 @@
 import { once } from 'node:events';
-import type { RaftClient } from '@lolraft/raft-client';
-import { MethodNotFoundError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { Caller, type Route } from '../src/client/caller.js';
 import { OwnWrites } from '../src/client/own-writes.js';
-import { WatchStreams } from '../src/client/watch-streams.js';
 import { defineApp } from '../src/index.js';
 
 const app = defineApp({
@@ -42,38 +39,4 @@ describe('the watches of one client', () => {
       caller.close();
       expect(value).to.equal(isSilent ? 'leader' : 'follower');
     });
-
-  it('open at most 1,024 streams to older nodes over all shards, and poll beyond that', async () => {
-    const cluster = { count: 0, streams: 0 };
-    const result = () => Buffer.from(String(cluster.count));
-    const oldGroup = {
-      addresses: [],
-      duplex(service: string, method: string) {
-        throw new MethodNotFoundError(service, method);
-      },
-      async *stream(_service: string, _method: string, _request: Uint8Array, { signal }: { signal: AbortSignal }) {
-        cluster.streams++;
-        yield result();
-        await once(signal, 'abort');
-      },
-    };
-    const streams = new WatchStreams();
-    const route: Route<string> = {
-      keyOf: (_name, input) => String(input),
-      write: () => Promise.reject(new Error('no write is expected')),
-      read: () => Promise.resolve({ value: result() }),
-      stream: (request, key, signal) => streams.results(oldGroup as unknown as RaftClient, key, request, signal),
-    };
-    const caller = new Caller(app, route, {});
-    const { count } = caller.watch as { count: (key: number) => AsyncGenerator<number> };
-    const watches = Array.from({ length: 1_030 }, (_, key) => count(key));
-    try {
-      await Promise.all(watches.map((watch) => watch.next()));
-      cluster.count = 1;
-      expect(await watches.at(-1)?.next()).to.deep.equal({ done: false, value: 1 });
-      expect(cluster.streams).to.equal(1_024);
-    } finally {
-      caller.close();
-    }
-  });
 });

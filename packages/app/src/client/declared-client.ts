@@ -12,7 +12,7 @@ import type { EncodedPage, TaskFilter, TaskPage, TaskQuery } from '../task-list.
 import { TaskCalls } from './task-calls.js';
 import { Caller, type CommandOptions, type DeclaredClientOptions, type Route } from './caller.js';
 import type { WatchOptions } from './watch.js';
-import { WatchStreams } from './watch-streams.js';
+import { type ServesWatches, WatchStreams } from './watch-streams.js';
 
 export type { DeclaredClientOptions };
 
@@ -166,12 +166,13 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   }
 }
 
-function routeOver(client: RaftClient): Route<undefined> {
+function routeOver(client: RaftClient & Partial<ServesWatches>): Route<undefined> {
   const streams = new WatchStreams();
   return {
     keyOf: () => undefined,
     write: (request, _, options) => client.write(request, options),
     read: (request, _, options) => client.read(request, options),
-    stream: (request, _, signal) => streams.results(client, '', request, signal),
+    stream: (request, _, signal) =>
+      client.watchResults?.(request, signal) ?? streams.results(client, '', request, signal),
   };
 }

@@ -1,7 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   AppError,
-  MethodNotFoundError,
   RaftError,
   systemClock,
   unwrapResponse,
@@ -14,27 +13,22 @@ import {
   type Frame,
   MAX_WATCHES_PER_STREAM,
   WATCH_MANY_METHOD,
-  WATCH_METHOD,
   WATCH_SERVICE,
 } from '../watch-protocol.js';
 import type { Positioned } from './own-writes.js';
 
-/**
- * @limit Watches of one client on nodes of an older build, across all shards. Further ones poll. Each is a stream, and
- * a node allows a connection 4,096 streams and calls together.
- */
-const MAX_SINGLE_STREAMS = 1_024;
-/** Milliseconds for which a client remembers that a leader is of an older build. */
-const OLD_LEADER_TTL = 5_000;
 /** Milliseconds for which a stream without watches stays open. */
 const LINGER = 1_000;
 const clock = systemClock();
 
+/** A client that serves watches without the service of the nodes, as that of a test cluster does. */
+export interface ServesWatches {
+  watchResults(query: Uint8Array, signal: AbortSignal): AsyncIterable<Positioned>;
+}
+
 /** The streams behind the watches of one typed client: one for each group, to any of its nodes. */
 export class WatchStreams {
   readonly #shared = new WeakMap<RaftClient, SharedStream>();
-  readonly #oldUntil = new WeakMap<RaftClient, number>();
-  #singleStreams = 0;
 
   /** The results of one watch. Yields nothing if a limit is reached. @param group is empty without shards. */
   async *results(
@@ -43,8 +37,8 @@ export class WatchStreams {
     query: Uint8Array,
     signal: AbortSignal,
   ): AsyncGenerator<Positioned, void, undefined> {
-    // The chosen node may be down, cut off or old. The Raft client knows how to find the leader.
-    for (let node = chooseNode(client); clock.now() >= (this.#oldUntil.get(client) ?? -Infinity); node = undefined) {
+    // The chosen node may be down or cut off. The Raft client knows how to find the leader.
+    for (let node = chooseNode(client); ; node = undefined) {
       let stream = this.#shared.get(client);
       if (stream?.isOpen !== true) stream = new SharedStream(client, group, node);
       this.#shared.set(client, stream);
@@ -53,22 +47,8 @@ export class WatchStreams {
         return;
       } catch (error) {
         if (!(error instanceof RaftError) || error instanceof AppError || stream.hasResponded) throw error;
-        if (stream.node !== undefined) continue;
-        if (!(error instanceof MethodNotFoundError)) throw error;
-        this.#oldUntil.set(client, clock.now() + OLD_LEADER_TTL);
+        if (stream.node === undefined) throw error;
       }
-    }
-    yield* this.#single(client, group === '' ? query : Buffer.concat([Buffer.from(`${group}\n`), query]), signal);
-  }
-
-  async *#single(client: RaftClient, request: Uint8Array, signal: AbortSignal): AsyncGenerator<Positioned> {
-    if (this.#singleStreams >= MAX_SINGLE_STREAMS) return;
-    this.#singleStreams++;
-    try {
-      for await (const value of client.stream(WATCH_SERVICE, WATCH_METHOD, request, { signal, idempotent: true }))
-        yield { value };
-    } finally {
-      this.#singleStreams--;
     }
   }
 }

@@ -4,7 +4,9 @@ import {
   requestedName,
   encodeMessage,
   type KeyFunctions,
+  type Positioned,
   type Request,
+  type ServesWatches,
   shardKeyOfCall,
 } from '@lolraft/app/internal';
 import {
@@ -16,12 +18,12 @@ import {
   type ReadOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
-import { AppError, MethodNotFoundError } from '@lolraft/raft-core';
+import { AppError } from '@lolraft/raft-core';
 import { detached, onAbort, unwrapResponse } from '@lolraft/raft-core/internal';
 import type { Cluster } from './cluster.js';
 
 /** A real client whose calls also drive the test cluster. */
-export class ClusterClient extends RaftClient {
+export class ClusterClient extends RaftClient implements ServesWatches {
   readonly #cluster: Cluster;
   readonly #keys: KeyFunctions | undefined;
 
@@ -70,18 +72,8 @@ export class ClusterClient extends RaftClient {
     return this.#cluster.read(() => super.read(this.#withKey(payload), options));
   }
 
-  /** Makes each watch use `stream`. */
-  override duplex(service: string, method: string): never {
-    throw new MethodNotFoundError(service, method);
-  }
-
   /** Serves `watch`. The service of the nodes would wait for real time, and would break at each restart. */
-  override async *stream(
-    _service: string,
-    _method: string,
-    query: Uint8Array,
-    { signal }: { readonly signal?: AbortSignal | undefined } = {},
-  ): AsyncGenerator<Uint8Array, void, undefined> {
+  async *watchResults(query: Uint8Array, signal: AbortSignal): AsyncGenerator<Positioned, void, undefined> {
     const { listeners } = this.#cluster;
     let wake = (): void => undefined;
     const onChange = (): void => wake();
@@ -90,9 +82,9 @@ export class ClusterClient extends RaftClient {
     listeners.add(check).add(onChange);
     const stopListening = onAbort(signal, onChange);
     try {
-      while (signal?.aborted !== true) {
+      while (!signal.aborted) {
         const changed = new Promise<void>((resolve) => (wake = resolve));
-        yield (await this.read(query)).value;
+        yield { value: (await this.read(query)).value };
         await changed;
       }
     } finally {
