@@ -2,8 +2,8 @@ import { expect } from 'chai';
 import { defineApp, effect } from '../src/index.js';
 import { decodeMessage, encodeMessage } from '../src/machine/messages.js';
 import { mergePages } from '../src/task-list.js';
-import { AppCluster, ONCE } from './support/cluster.js';
-import { rejection, TestLog } from './support/log.js';
+import { AppCluster } from './support/cluster.js';
+import { rejection, TestLog, thrown } from './support/log.js';
 
 const app = defineApp({
   name: 'work',
@@ -15,61 +15,18 @@ const app = defineApp({
   },
 });
 
-/** As if an older build had bootstrapped it. */
-async function oldCluster(): Promise<AppCluster<typeof app>> {
-  const cluster = await new AppCluster(app, 3).start();
-  cluster.beginWithout('state', 'plansInputKeys');
-  await cluster.until(() => cluster.running.every(({ replica }) => replica.machine.rules), 'the first entry');
-  return cluster;
-}
-
-const versionOf = async (cluster: AppCluster<typeof app>) => (await cluster.leader()).group.status().clusterVersion;
-
-describe('the cluster version', () => {
-  it('is raised before a pending task is dropped, which waits for all members', async () => {
-    await using cluster = await oldCluster();
+describe('a cluster that 0.1.0 has created', () => {
+  it('takes ordering keys and drops a pending task while a member is down', async () => {
+    await using cluster = await new AppCluster(app, 3).start();
+    cluster.beginWithout('state', 'plansInputKeys');
     const { client } = cluster;
-    const key = await client.commands.sync();
+    await cluster.stop(cluster.others(await cluster.leader())[0]!.id);
+    await client.drop(await client.commands.sync());
     expect((await rejection(client.drop('other'))).appCode).to.equal('UNKNOWN_TASK');
-    expect(await versionOf(cluster)).to.equal(1);
-    const [follower] = cluster.others(await cluster.leader());
-    await cluster.stop(follower!.id);
-    await cluster.pass(100);
-    const refused = await rejection(client.drop(key, ONCE));
-    expect(refused.message).to.include('needs cluster version 7').and.include(follower!.id);
-    await cluster.start([follower!.id]);
-    await client.drop(key);
-    expect(await versionOf(cluster)).to.equal(7);
-  });
-
-  it('is raised before a command or a timer stores an ordering key, which an older build could not read', async () => {
-    await using cluster = await oldCluster();
-    const { client } = cluster;
-    const [follower] = cluster.others(await cluster.leader());
-    await cluster.stop(follower!.id);
-    await cluster.pass(100);
-    const refused = await rejection(client.commands.sync('a', ONCE));
-    expect(refused.message).to.include('an ordering key needs cluster version 7');
     await client.commands.later('b');
-    await cluster.pass(6_000);
-    expect(await client.status()).to.include({ timers: 1, effects: 0, failures: 0 });
-    await cluster.start([follower!.id]);
     await cluster.until(async () => (await client.status()).timers === 0, 'the timer');
     await client.commands.sync('a');
     expect((await client.tasks()).tasks.map(({ orderingKey }) => orderingKey)).to.deep.equal(['b', 'a']);
-    expect(await versionOf(cluster)).to.equal(7);
-  });
-
-  it('is raised once all members of a new cluster have met, before its first ordering key', async () => {
-    await using cluster = await (await new AppCluster(app, 3).recordMembers()).start(['n1', 'n2']);
-    await cluster.leader();
-    await cluster.pass(3_000);
-    await cluster.start(['n3']);
-    await cluster.until(async () => (await versionOf(cluster)) === 8, 'the raise');
-    await cluster.stop('n3');
-    await cluster.client.commands.sync('a');
-    expect((await cluster.client.tasks()).tasks[0]).to.include({ orderingKey: 'a' });
-    expect(cluster.lines).to.deep.equal([]);
   });
 });
 
@@ -100,6 +57,20 @@ describe('an entry of an older build', () => {
     plain.call('sync');
     expect(log.responses).to.deep.equal(plain.responses);
     expect(log.lines.join()).to.include('the effects of sync are not ordered');
+  });
+
+  it('refuses a command with an ordering key, and postpones such a timer, if it allows none', () => {
+    const log = new TestLog(app);
+    const append = (payload: Uint8Array): unknown => {
+      const { header, input } = decodeMessage<object>(payload);
+      return log.append(encodeMessage({ ...header, ordering: false }, input));
+    };
+    expect(thrown(() => append(log.prepare('sync', 'a'))).appCode).to.equal('VERSION_PENDING');
+    const id = log.call('later', 'b') as string;
+    append(log.replica.entries.own({ type: 'fire', id, version: 1 }));
+    expect([...log.machine.tasks.values()].map(({ id, due, attempts }) => [id, due, attempts])).to.deep.equal([
+      [id, log.machine.meta.now + 5_000, 0],
+    ]);
   });
 });
 

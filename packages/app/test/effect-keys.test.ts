@@ -52,9 +52,7 @@ describe('the key of an effect of a timer', () => {
   });
 });
 
-describe('cluster version 8', () => {
-  const versionOf = async (cluster: Cluster): Promise<number> => (await cluster.leader()).group.status().clusterVersion;
-
+describe('the keys of the effects of an overdue timer', () => {
   async function charged(cluster: Cluster): Promise<string | undefined> {
     await cluster.pass(MINUTE + 1_000);
     return (await cluster.client.tasks({ kind: 'effect' })).tasks[0]?.key;
@@ -75,42 +73,44 @@ describe('cluster version 8', () => {
     return cluster;
   }
 
-  for (const [kind, version] of [
-    ['new', 8],
-    ['upgraded', 7],
-    ['raised', 8],
+  const inputKeysOf = async (cluster: Cluster) => (await cluster.leader()).replica.machine.meta.inputKeys;
+
+  for (const [kind, inputKeys, without] of [
+    ['a new cluster', 'used', []],
+    ['a cluster of 0.4.0 that has yet to record version 8', 'planned', []],
+    ['a cluster of 0.2.0', undefined, ['plansInputKeys']],
+    ['a cluster of 0.2.0 whose leader has version 7', undefined, ['plansInputKeys', 'hasInputKeys']],
   ] as const)
-    it(`gives a cluster that is ${kind} version ${version}, and the same keys after a restore with a node down`, async () => {
-      await using cluster = await new AppCluster(app, 3).start();
-      if (kind !== 'new') cluster.beginWithout('plansInputKeys');
+    it(`are those that it gave in ${kind}, also in a restore of a restored cluster`, async () => {
+      await using cluster = await new AppCluster(app, 1).start();
+      cluster.beginWithout(...without);
       await cluster.pass(10_000);
-      if (kind === 'raised') await cluster.client.client.raiseClusterVersion(8);
+      const { machine } = cluster.node('n1').replica;
+      if (inputKeys === 'planned') machine.meta = { ...machine.meta, inputKeys };
       const backup = await saveWithTimer(cluster);
       const key = await charged(cluster);
-      await using copy = await (await restored(backup).recordMembers()).start(['n1', 'n2']);
-      expect(await charged(copy))
-        .to.be.a('string')
-        .and.equal(key);
-      expect([await versionOf(cluster), await versionOf(copy)]).to.deep.equal([version, version]);
+      expect(key).to.be.a('string');
+      await using copy = new AppCluster(app, 1);
+      copy.restore = backup;
+      await copy.start();
+      await copy.pass(10_000);
+      await using second = await (await restored(await copy.save()).recordMembers()).start(['n1', 'n2']);
+      expect([await charged(copy), await charged(second)]).to.deep.equal([key, key]);
+      for (const each of [cluster, copy, second]) expect(await inputKeysOf(each)).to.equal(inputKeys);
     });
 
-  it('holds up the restored timers until an older member is upgraded', async () => {
+  it('depend on their input once a leader of 0.4.0 has recorded that', async () => {
     await using cluster = await new AppCluster(app, 1).start();
-    await using copy = restored(await saveWithTimer(cluster));
-    copy.builds.set('n3', { min: 1, max: 7 });
-    await copy.start();
-    expect(await charged(copy)).to.equal(undefined);
-    expect(copy.lines.join()).to.include('timers wait');
-    await copy.stop('n3');
-    expect(await charged(copy)).to.equal(await charged(cluster));
-  });
-
-  it('leaves a new cluster with an older member at version 7, also while that is down', async () => {
-    await using cluster = new AppCluster(app, 3);
-    cluster.builds.set('n3', { min: 1, max: 7 });
-    await saveWithTimer(await cluster.start());
-    await cluster.stop('n3');
-    expect(await charged(cluster)).to.be.a('string');
-    expect(await versionOf(cluster)).to.equal(7);
+    cluster.beginWithout('plansInputKeys');
+    await cluster.pass(10_000);
+    const { entries, host } = cluster.node('n1').replica;
+    await host!.write(entries.own({ type: 'useInputKeys' }));
+    const backup = await saveWithTimer(cluster);
+    await cluster.client.commands.order(['b', 'a']);
+    await charged(cluster);
+    await using copy = await restored(backup).start();
+    const key = await charged(copy);
+    const { tasks } = await cluster.client.tasks({ kind: 'effect' });
+    expect(tasks.map((task) => task.key).indexOf(key!)).to.equal(1);
   });
 });

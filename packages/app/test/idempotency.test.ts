@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { AppError, defineApp, type IdempotencyOptions } from '../src/index.js';
 import { encodeMessage } from '../src/machine/messages.js';
 import { encode } from '../src/state/codec.js';
-import { AppCluster, HOUR, ONCE } from './support/cluster.js';
+import { AppCluster, HOUR } from './support/cluster.js';
 import { TestLog, thrown } from './support/log.js';
 
 const schema = (validate: (value: unknown) => unknown) =>
@@ -176,7 +176,7 @@ describe('an idempotency key', () => {
     expect([...new Set(formats)]).to.deep.equal([1, 2]);
   });
 
-  it('raises the version of a new cluster with a node down, and holds under another leader', async () => {
+  it('works with a node down, and holds under another leader', async () => {
     await using cluster = new AppCluster(counter(), 3);
     await cluster.start();
     await cluster.client.commands.add();
@@ -184,24 +184,8 @@ describe('an idempotency key', () => {
     await cluster.stop('n3');
     const add = () => cluster.client.commands.add(undefined, { idempotencyKey: 'a', timeout: 500 });
     expect(await add()).to.equal(2);
-    expect(cluster.node('n1').group.configuration.clusterVersion).to.equal(10);
     await cluster.start(['n3']);
     await cluster.makeLeader('n3');
     expect([await add(), await cluster.client.queries.count()]).to.deep.equal([2, 2]);
-  });
-
-  it('waits for all members of a cluster that began on an older build', async () => {
-    await using cluster = new AppCluster(counter(), 3);
-    await cluster.start();
-    await cluster.client.commands.add();
-    await cluster.makeLeader('n1');
-    const { machine } = cluster.node('n1').replica;
-    machine.meta = { ...machine.meta, mayRaise: undefined, inputKeys: undefined };
-    await cluster.stop('n3');
-    const add = (options = {}) => cluster.client.commands.add(undefined, { idempotencyKey: 'a', ...options });
-    await rejects(add(ONCE), { appCode: 'VERSION_PENDING', message: /needs cluster version 7.*n3 is not connected/ });
-    await cluster.start(['n3']);
-    await cluster.makeLeader('n3');
-    expect(await add()).to.equal(2);
   });
 });

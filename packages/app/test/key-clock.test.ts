@@ -1,4 +1,3 @@
-import { rejects } from 'node:assert/strict';
 import { expect } from 'chai';
 import { AppError, defineApp } from '../src/index.js';
 import { keyClockAt } from '../src/machine/key-clock.js';
@@ -48,7 +47,6 @@ function oldCall(...args: Parameters<typeof prepare>): unknown {
 type Cluster = AppCluster<typeof calls>;
 const add = (cluster: Cluster, idempotencyKey = 'a') =>
   cluster.client.commands.add(undefined, { idempotencyKey, timeout: 30_000 });
-const versionOf = async (cluster: Cluster) => (await cluster.leader()).group.configuration.clusterVersion;
 
 describe('an idempotency key at cluster version 10', () => {
   for (const [mode, app] of Object.entries({ calls, changes })) {
@@ -149,35 +147,18 @@ describe('an idempotency key at cluster version 10', () => {
     expect([timeAfter(100, 90, 110), timeAfter(HOUR, 0, 10)]).to.deep.equal([10, 10]);
   });
 
-  it('waits for the operator in a cluster of a released build, and then protects the older keys too', async () => {
-    await using cluster = new AppCluster(calls, 1);
-    await cluster.start();
-    cluster.beginWithout('plansInputKeys');
+  it('protects a key from below that version, once a leader of this build has written an entry', async () => {
+    await using cluster = await new AppCluster(calls, 1).start();
+    const { machine } = cluster.node('n1').replica;
+    const apply = machine.apply.bind(machine);
+    cluster.beginWithout('plansInputKeys', 'logTime');
     await add(cluster);
-    expect(await versionOf(cluster)).to.equal(7);
-    expect(cluster.node('n1').replica.machine.meta.keyClock).to.equal(undefined);
-    await cluster.client.client.raiseClusterVersion(10);
+    expect(machine.meta.keyClock).to.equal(undefined);
+    machine.apply = apply;
     cluster.skews.set('n1', 2 * HOUR);
     expect(await add(cluster)).to.equal(1);
     await cluster.pass(TTL);
     expect(await add(cluster)).to.equal(2);
-  });
-
-  it('has the old rules until the last member of a new cluster is upgraded', async () => {
-    await using cluster = new AppCluster(calls, 3);
-    cluster.builds.set('n3', { min: 1, max: 7 });
-    await cluster.start();
-    await cluster.makeLeader('n1');
-    const fail = () => cluster.client.commands.needsOne('bug', { idempotencyKey: 'bug' });
-    await rejects(fail(), /a bug/);
-    expect([await add(cluster), await versionOf(cluster)]).to.deep.equal([1, 7]);
-    await rejects(fail(), /a bug/);
-    await cluster.stop('n3');
-    await cluster.pass(10_000);
-    expect([await add(cluster), await add(cluster), await versionOf(cluster)]).to.deep.equal([1, 1, 7]);
-    cluster.builds.clear();
-    await cluster.start(['n3']);
-    await cluster.until(async () => (await add(cluster)) === 1 && (await versionOf(cluster)) === 10, 'the raise');
   });
 });
 

@@ -59,6 +59,7 @@ class Leaders {
       clock: this.#clock,
       log: () => undefined,
       workers: this.workers,
+      term: 1,
       signal,
       isDraining: () => false,
     });

@@ -42,7 +42,8 @@ export async function importFile(app: DeclaredApp, options: ImportOptions): Prom
       throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
     connection.exec('BEGIN');
     const { manifest, migrations } = versionOf(app);
-    const inputKeys = carried?.meta.inputKeys ?? 'planned';
+    // Carried timers must give their effects the keys that they had in the source.
+    const inputKeys = carried === undefined ? 'used' : carried.meta.inputKeys;
     const ofMode: Partial<Meta> =
       migrations === undefined ? { mayRaise: true, inputKeys } : { inputKeys: 'used', base: '', migrations };
     const meta = { now: 0, sequence: 0, ...carried?.meta, manifest, ...ofMode };

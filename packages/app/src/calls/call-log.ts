@@ -28,7 +28,7 @@ import { decodeInitialState } from './initial-state.js';
 import { databaseSteps, migrate } from './migrate.js';
 import { classVersionOf, rulesFor } from '../machine/versions.js';
 
-/** Characters from which fields are worth splitting. Smaller ones leave the way back to an older build open. */
+/** Characters from which fields are worth splitting. */
 const SPLIT_LENGTH = 200;
 
 /** The entries that change no task during a pause. */
@@ -121,7 +121,7 @@ export class CallLog implements Commands {
       if (entry.init !== undefined)
         this.initialize(entry.init, { now: entry.now, seed: `${entry.seed} schema`, index }, entry.state);
       else if (this.#class === undefined) throw wrongCode(CLASS_DATA);
-      if (entry.plansInputKeys === true) this.#machine.meta = { ...this.#machine.meta, inputKeys: 'planned' };
+      if (entry.plansInputKeys === true) this.#machine.meta = { ...this.#machine.meta, inputKeys: 'used' };
     }
     const outcome = this.#perform(entry, input, beginEntry(this.#machine, entry, index));
     // The snapshot format of a class app cannot store this metadata.
@@ -149,6 +149,7 @@ export class CallLog implements Commands {
       // The entry was repeated.
       case 'logCalls':
         return undefined;
+      // Stored by 0.3.0 and 0.4.0: their leaders write it at cluster version 8 or higher.
       case 'useInputKeys':
         this.#machine.meta = { ...meta, inputKeys: 'used' };
         return undefined;

@@ -1,5 +1,6 @@
 import type { RaftApp } from '@lolraft/raft-core';
 import { versionPending } from '../errors.js';
+import type { FirstEntry } from '../group/entries.js';
 import type { Leader } from '../group/leader.js';
 import type { Mode } from '../group/mode.js';
 import type { CallsMachine } from './call-log.js';
@@ -35,6 +36,11 @@ export class ClassMode implements Mode {
     throw versionPending(`the class app is in force until all members run the declared app ${name}`, {
       retryable: true,
     });
+  }
+
+  /** A class app has no timers, so no effect has had a key of another kind. */
+  firstEntry(): FirstEntry {
+    return { plansInputKeys: true };
   }
 
   mayHaveRun(): boolean {

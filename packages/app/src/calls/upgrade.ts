@@ -1,7 +1,7 @@
 import type { AppHost } from '@lolraft/raft-core';
 import { backoff, TimeSlicer, complete, type Stepwise, waitFor } from '@lolraft/raft-core/internal';
 import { errorMessage, errorStack, invalidValue } from '../errors.js';
-import { CHANGES_SINCE, type UpgradeFailure } from '../machine/messages.js';
+import type { UpgradeFailure } from '../machine/messages.js';
 import type { Version } from '../define-app.js';
 import { changedCommands, changedFields, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
 import { type Leader as GroupLeader, writeEntry } from '../group/leader.js';
@@ -133,8 +133,7 @@ export class Upgrader {
     if (trial === undefined || signal.aborted) return;
     const isLong = trial.error === undefined && trial.milliseconds >= LONG_TRIAL && machine.engine === undefined;
     if (isLong) await writeEntry(leader, { type: 'trial', hasPassed: true });
-    const isBusy = ([, code]: Member): boolean =>
-      code === undefined || (isLong && (code.migratedFor ?? trial.pause) !== trial.pause);
+    const isBusy = ([, code]: Member): boolean => code === undefined || (isLong && code.migratedFor !== trial.pause);
     // Members may have rolled back since the pause began, or may be busy with their own trial.
     const deadline = host.clock.now() + MEMBER_GRACE + 3 * trial.milliseconds;
     let members = await describeMembers(host);
@@ -149,7 +148,7 @@ export class Upgrader {
       if (machine.mode === 'class') this.#classFailure = failure;
       await writeEntry(leader, { type: 'resume', failure });
     } else if (awaitedMembers(members, target, undefined).length > 0) await writeEntry(leader, { type: 'resume' });
-    else if (target.replicate === 'changes') await beginChanges(leader, members);
+    else if (target.replicate === 'changes') await beginChanges(leader);
     // On shards, keys that arrive end the pause, and the entry has no effect.
     else if ((await writeEntry(leader, { type: 'upgrade', target })) && machine.rules === machine.latest)
       log(`version ${target.version} of ${target.name} is in force`);
@@ -175,17 +174,10 @@ export class Upgrader {
 }
 
 /** Ends the log of calls, during a pause. */
-async function beginChanges(leader: Leader, members: readonly Member[]): Promise<void> {
-  const { machine, entries, log } = leader;
+async function beginChanges(leader: Leader): Promise<void> {
+  const { machine, log } = leader;
   const { manifest: target, migrations } = machine.latest;
-  const { raise } = entries;
-  await raise.attempt;
-  if (raise.lacks(CHANGES_SINCE)) await raise.start({ version: CHANGES_SINCE, waitsForAbsent: true });
-  if (raise.lacks(CHANGES_SINCE)) {
-    const message = `a log of changes needs cluster version ${CHANGES_SINCE}: ${raise.error ?? 'it is being raised'}`;
-    const failure = newFailure(leader, { message }, members, machine.meta.upgradeFailure);
-    if (await writeEntry(leader, { type: 'resume', failure })) log(message);
-  } else if ((await writeEntry(leader, { type: 'upgrade', target, migrations })) && machine.mode === 'changes')
+  if ((await writeEntry(leader, { type: 'upgrade', target, migrations })) && machine.mode === 'changes')
     log(`${target.name} replicates changes now: run "raftctl compact", and then delete previous`);
 }
 

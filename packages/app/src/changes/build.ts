@@ -1,9 +1,10 @@
-import type { Clock } from '@lolraft/raft-core';
-import type { AppVersion } from '../group/cluster-version.js';
-import { CHANGES_SINCE, type Request } from '../machine/messages.js';
+import { type Clock, RESTORE_GAP } from '@lolraft/raft-core';
+import { RESTORE_TERM_GAP } from '@lolraft/raft-core/internal';
+import type { Request } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { Meta } from '../machine/snapshot.js';
 import { CallerMigrations } from './caller-migrations.js';
+import { type LogPosition, positionOfBase } from './entry.js';
 import { hasDatabase } from '../state/database.js';
 import { migrationsText, type Plan, planFor } from './plan.js';
 
@@ -17,14 +18,15 @@ interface Failure {
 /** What this node's code may do with a state that has a log of changes. `Deploy` acts on it. */
 export class Build {
   readonly #machine: ReplicatedState;
-  readonly #raise: AppVersion;
+  readonly #reached: () => LogPosition;
   #failure: Failure | undefined;
   #cached: { readonly manifest: Meta['manifest']; readonly plan: Plan } | undefined;
   #callers: { readonly plan: Plan; readonly migrations: CallerMigrations } | undefined;
 
-  constructor(machine: ReplicatedState, raise: AppVersion) {
+  /** @param reached a term and an index that the group is known to have reached. */
+  constructor(machine: ReplicatedState, reached: () => LogPosition) {
     this.#machine = machine;
-    this.#raise = raise;
+    this.#reached = reached;
   }
 
   get hasFailed(): boolean {
@@ -76,12 +78,23 @@ export class Build {
   /** Whether the code may run commands, timers and handlers, if this node leads. */
   get mayRun(): boolean {
     const { mode, meta } = this.#machine;
-    return mode !== 'changes' || (this.fits && meta.fieldsMayDiffer !== true && !this.#raise.lacks(CHANGES_SINCE));
+    return mode !== 'changes' || (this.fits && meta.fieldsMayDiffer !== true);
+  }
+
+  /**
+   * Whether the state comes from a restore or a forced recovery, and no entry has changed it since. Both skip terms,
+   * but only a leader knows its term. The other nodes notice the indexes that a restore with `start` skips.
+   */
+  get isJustRestored(): boolean {
+    const { base } = this.#machine.meta;
+    if (base === undefined) return false;
+    const [last, { term, index }] = [positionOfBase(base), this.#reached()];
+    return term - last.term >= RESTORE_TERM_GAP || index - last.index >= RESTORE_GAP;
   }
 
   /** Whether the state is a restored one that the leader converts for this code, which logs calls. */
   get returnsToCalls(): boolean {
-    return this.#raise.lacks(CHANGES_SINCE) && this.#machine.latest.migrations === undefined;
+    return this.#machine.latest.migrations === undefined && this.isJustRestored;
   }
 
   /** Whether the code will fit without a correction. */
@@ -116,10 +129,7 @@ export class Build {
 
   /** Why this node takes no write now. */
   get writeRefusal(): string | undefined {
-    if (this.mayRun) return undefined;
-    const version = `the app needs cluster version ${CHANGES_SINCE}: ${this.#raise.error ?? 'it is being raised'}`;
-    const reason = this.#raise.lacks(CHANGES_SINCE) ? version : (this.problem ?? 'the app begins to log changes');
-    return this.error ?? reason;
+    return this.mayRun ? undefined : (this.error ?? this.problem ?? 'the app begins to log changes');
   }
 
   /** Why this node runs no query now. */

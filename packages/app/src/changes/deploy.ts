@@ -24,9 +24,8 @@ import {
 } from '@lolraft/raft-core/internal';
 import { idsOf, splitIds } from '../declared-migrations.js';
 import { errorMessage, errorStack } from '../errors.js';
-import type { Leader } from '../group/leader.js';
+import { type Leader, writeEntry } from '../group/leader.js';
 import { type BuildDescription, parseDescription } from '../group/members.js';
-import { CHANGES_SINCE } from '../machine/messages.js';
 import { missingFrom } from '../manifest.js';
 import { hashText } from '../state/digest.js';
 import type { Build } from './build.js';
@@ -59,7 +58,7 @@ const NEXT_STAGES: Readonly<Record<Stage, readonly Stage[]>> = {
   stuck: ['following', 'leading', 'migrating'],
 };
 
-interface DeployDeps extends Pick<Leader, 'machine' | 'entries' | 'log' | 'isDraining'> {
+interface DeployDeps extends Pick<Leader, 'machine' | 'log' | 'isDraining'> {
   readonly build: Build;
 }
 
@@ -172,10 +171,10 @@ export class Deploy implements SuccessorPolicy {
 
   /** Call after each poll of the members, and when the state has another manifest. */
   changed(): void {
-    const { machine, build, entries } = this.#deps;
+    const { machine, build } = this.#deps;
     if (machine.mode !== 'changes') return;
     if (!build.mayRun || build.plan.isBehind) this.notified();
-    if (this.#isCurrent && !entries.raise.lacks(CHANGES_SINCE)) this.#logOnce(build.plan.conflict);
+    if (this.#isCurrent && !build.returnsToCalls) this.#logOnce(build.plan.conflict);
   }
 
   async allows(target: NodeId): Promise<boolean> {
@@ -273,19 +272,14 @@ export class Deploy implements SuccessorPolicy {
   }
 
   async #step(leader: Leader): Promise<void> {
-    const { entries, host, signal } = leader;
+    const { host } = leader;
     const { build } = this.#deps;
-    const { raise } = entries;
-    // Only a new or restored cluster is below that version.
     if (build.returnsToCalls) {
       if (build.hasFailed) this.#enter('stuck');
       else await this.#attempt(leader, () => returnToCalls(leader));
-    } else if (raise.lacks(CHANGES_SINCE)) {
-      await raise.start({ version: CHANGES_SINCE, waitsForAbsent: false });
-      if (raise.error !== undefined && !signal.aborted) {
-        this.#logOnce(`commands wait for cluster version ${CHANGES_SINCE}: ${raise.error}`);
-        await waitFor(host.clock, POLL_INTERVAL, signal);
-      }
+    } else if (build.mayRun && build.isJustRestored) {
+      // Otherwise a deploy of code that logs calls would still convert the state.
+      await writeEntry(leader, { type: 'init' });
       this.notified();
     } else if (build.needsMigration && !build.isBlocked(host.clock))
       await this.#attempt(leader, () => this.#migrate(leader));

@@ -34,8 +34,16 @@ export interface Changes extends Evaluated {
 export const MAX_KEPT_INPUT = 1_024;
 
 /** The value of `Meta.base` after an entry. A counter would not tell the entries of two leaders apart. */
-export function baseAfter({ term, index }: Pick<AppliedCommand, 'term' | 'index'>): string {
+export function baseAfter({ term, index }: LogPosition): string {
   return `${term} ${index}`;
+}
+
+export type LogPosition = Pick<AppliedCommand, 'term' | 'index'>;
+
+/** The reverse of `baseAfter`. The empty base, with which a log of changes begins, precedes all entries. */
+export function positionOfBase(base: string): LogPosition {
+  const [term = 0, index = 0] = base.split(' ', 2).map(Number);
+  return { term, index };
 }
 
 /** @param state the JSON text of `Changes.state`. It needs `evaluated.base`. */

@@ -56,7 +56,6 @@ export class LeaderEvaluator implements Evaluator {
   }
 
   placeholder(payload: Uint8Array): Uint8Array {
-    // The cluster version may not allow an entry with changes yet.
     if (!isMessage(payload) || this.#machine.mode !== 'changes') return payload;
     return encodeChanges(decodeMessage<Entry>(payload).header, {});
   }

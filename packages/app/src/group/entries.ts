@@ -7,8 +7,6 @@ import { idempotencyOf } from '../machine/idempotency.js';
 import {
   encodeMessage,
   type Idempotency,
-  DERIVED_IDS_SINCE,
-  KEY_CLOCK_SINCE,
   type Operation,
   type Request,
   type Stamp,
@@ -16,13 +14,11 @@ import {
 } from '../machine/messages.js';
 import { readSqlWrite, SQL_COMMAND } from '../machine/operator-sql.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
-import { isDismissible } from '../machine/task-entries.js';
 import { withoutIssueTexts } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { validTrace } from '../tracing.js';
 import type { CallCounts } from './call-counts.js';
 import type { Callers } from './callers.js';
-import type { AppVersion } from './cluster-version.js';
 import type { MemberWatch } from './member-watch.js';
 
 export type FirstEntry = Pick<Stamp, 'init' | 'state' | 'plansInputKeys'>;
@@ -42,7 +38,6 @@ export interface EntryRules {
 interface EntriesDeps {
   readonly machine: ReplicatedState;
   readonly members: MemberWatch;
-  readonly raise: AppVersion;
   readonly callers: Callers;
   readonly calls: CallCounts;
   /** In each entry that this node writes. */
@@ -56,7 +51,6 @@ interface EntriesDeps {
 /** Makes the log entries of one replica. Each method throws `UnavailableError` if this node's clock may be wrong. */
 export class Entries {
   readonly members: MemberWatch;
-  readonly raise: AppVersion;
   readonly seed: string;
   readonly rules: () => EntryRules;
   readonly #deps: EntriesDeps;
@@ -66,7 +60,7 @@ export class Entries {
 
   constructor(deps: EntriesDeps) {
     this.#deps = deps;
-    ({ members: this.members, raise: this.raise, seed: this.seed, rules: this.rules } = deps);
+    ({ members: this.members, seed: this.seed, rules: this.rules } = deps);
   }
 
   attach(host: AppHost): void {
@@ -150,15 +144,6 @@ export class Entries {
 
   #idempotency({ idempotencyKey, name }: Request, input: string): Idempotency | undefined {
     if (idempotencyKey === undefined) return undefined;
-    const { meta } = this.#deps.machine;
-    // A leader that has not applied its log yet cannot tell a new cluster from one that must keep its rollback.
-    if (meta.manifest === undefined && this.raise.lacks(KEY_CLOCK_SINCE))
-      throw versionPending('an idempotency key waits for the first entry of the app', { retryable: true });
-    // In a cluster that began on this build, each member supports the version, so the raise waits for no absent one.
-    if (meta.inputKeys !== undefined)
-      this.raise.prefer('an idempotency key', { version: KEY_CLOCK_SINCE, waitsForAbsent: false });
-    const isNew = meta.mayRaise === true;
-    this.raise.require('an idempotency key', { version: DERIVED_IDS_SINCE, waitsForAbsent: !isNew });
     try {
       return this.#hashed(idempotencyKey, name, input);
     } catch (error) {
@@ -193,15 +178,8 @@ export class Entries {
   #taskOperation({ type, name: id, key = '' }: Request): Operation {
     const task = this.#deps.machine.tasks.get(key, id);
     const awaitsRetry = task !== undefined && task.error === undefined && task.attempts > 0;
-    if (type === 'retry') return awaitsRetry ? this.#afterRaise({ type: 'runNow', id, due: task.due }) : { type, id };
-    if (type === 'dismiss' || (this.raise.isNeeded && (task === undefined || isDismissible(task))))
-      return { type: 'dismiss', id };
-    return this.#afterRaise({ type: 'dismiss', id, orPending: true });
-  }
-
-  #afterRaise(operation: Operation): Operation {
-    this.raise.require('a change of a pending task', { version: DERIVED_IDS_SINCE, waitsForAbsent: true });
-    return operation;
+    if (type === 'retry') return awaitsRetry ? { type: 'runNow', id, due: task.due } : { type, id };
+    return { type: 'dismiss', id, orPending: type === 'drop' || undefined };
   }
 
   #stamp(operation: Operation, input?: string): Uint8Array {
@@ -210,7 +188,7 @@ export class Entries {
     const refusal = this.members.refusal();
     if (refusal !== undefined) throw refusal;
     const { init, state, plansInputKeys } = this.rules().firstEntry?.(now) ?? {};
-    const ordering = operation.type === 'command' || operation.type === 'fire' ? this.#ordering : undefined;
+    const ordering = operation.type === 'command' || operation.type === 'fire' || undefined;
     // A test cluster has no log time for the app, so that its `advance` expires keys.
     const logTime = this.#needsLogTime(operation) ? (this.#host?.logTime?.() ?? now) : undefined;
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
@@ -220,15 +198,8 @@ export class Entries {
     );
   }
 
-  /** A restored cluster may be below the version, but only builds that know the clock can load its state. */
   #needsLogTime(operation: Operation): boolean {
-    const { meta, tasks } = this.#deps.machine;
-    const hasKeys = tasks.results.bytes > 0 || (operation.type === 'command' && operation.idempotency !== undefined);
-    return hasKeys && (meta.keyClock !== undefined || !this.raise.lacks(KEY_CLOCK_SINCE));
-  }
-
-  /** See `Stamp.ordering`. */
-  get #ordering(): boolean | undefined {
-    return !this.raise.isNeeded || (this.members.hasOlderBuild ? undefined : false);
+    const { results } = this.#deps.machine.tasks;
+    return results.bytes > 0 || (operation.type === 'command' && operation.idempotency !== undefined);
   }
 }

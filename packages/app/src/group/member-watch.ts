@@ -8,7 +8,6 @@ import {
   type Offset,
   OWN_CLOCK,
   RIGHT_CLOCK,
-  UNKNOWN_CLOCK,
 } from '@lolraft/raft-core/internal';
 import { clockProblem, hasBetterClock } from './clocks.js';
 import { type Description, parseDescription } from './members.js';
@@ -74,7 +73,6 @@ export class MemberWatch {
   /** Identifies the poll in progress. */
   #poll: object | undefined;
   #failures = 0;
-  #olderBuilds: readonly string[] = [];
   /** By member: its last `Description.heapBytes`. One that is down must still fit the state when it returns. */
   #heaps = new Map<string, number>();
   #loggedClock: ClockComparison['own'] = 'right';
@@ -206,9 +204,6 @@ export class MemberWatch {
     this.descriptions = descriptions;
     const ids = members.map(({ id }) => hostOfReplica(id));
     this.#heaps = new Map(ids.map((id) => [id, descriptions.get(id)?.heapBytes ?? this.#heaps.get(id) ?? Infinity]));
-    this.#olderBuilds = ids.filter((id) =>
-      descriptions.has(id) ? descriptions.get(id)?.date === undefined : this.#olderBuilds.includes(id),
-    );
     this.#warnOfBuilds();
     const comparison = compareClocks(offsets, voters) ?? (this.#hasTimedOut ? RIGHT_CLOCK : undefined);
     if (comparison !== undefined)
@@ -238,10 +233,7 @@ export class MemberWatch {
     const description = bytes && parseDescription(bytes);
     if (description === undefined) return undefined;
     const { date, isDateConfirmed: isConfirmed } = description;
-    const offset =
-      typeof date === 'number'
-        ? { min: date - epoch - clock.now(), max: date - epoch - sentAt, isConfirmed }
-        : UNKNOWN_CLOCK;
+    const offset = { min: date - epoch - clock.now(), max: date - epoch - sentAt, isConfirmed };
     const sample = { description, offset, date: epoch + sentAt, epoch };
     samples?.set(id, sample);
     return sample;
@@ -258,11 +250,6 @@ export class MemberWatch {
       this.#deps.log(this.problem ?? "the clock of this node agrees with the majority's again");
     this.#loggedClock = own;
     this.#deps.changed();
-  }
-
-  /** Whether a member has last responded with a build from before the comparison of clocks. */
-  get hasOlderBuild(): boolean {
-    return this.#olderBuilds.length > 0;
   }
 
   /** In bytes. Infinity if no member has reported its heap. */

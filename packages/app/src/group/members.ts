@@ -11,7 +11,7 @@ export interface BuildDescription {
   readonly missing: number;
   /** The last few of those, however long ago. */
   readonly lacks: readonly string[];
-  /** A short hash for each command and query: see `idsOf`. Older builds do not report it. */
+  /** A short hash for each command and query: see `idsOf`. 0.3.0 does not report it. */
   readonly functions?: string;
   /** Milliseconds since its start. */
   readonly uptime: number;
@@ -25,16 +25,16 @@ export interface Description extends Manifest {
   readonly start: string;
   /** See `Engine.build`. */
   readonly sqlite?: string | undefined;
-  /** See `AppVersions`. Older builds do not report it. */
-  readonly oldestNeeded?: number;
-  /** See `Upgrader.migratedFor`. Older builds do not report it. */
-  readonly migratedFor?: number | undefined;
-  /** The member's clock, in milliseconds since 1970. Older builds do not report it. */
-  readonly date?: number | undefined;
+  /** See `AppVersions`. */
+  readonly oldestNeeded: number;
+  /** See `Upgrader.migratedFor`. */
+  readonly migratedFor: number;
+  /** The member's clock, in milliseconds since 1970. */
+  readonly date: number;
   /** See `Offset.isConfirmed`. */
-  readonly isDateConfirmed?: boolean | undefined;
-  /** See `oldSpaceBytes`. Older builds do not report it. */
-  readonly heapBytes?: number | undefined;
+  readonly isDateConfirmed: boolean;
+  /** See `oldSpaceBytes`. */
+  readonly heapBytes: number;
   /** Only with a log of changes. */
   readonly build?: BuildDescription | undefined;
 }

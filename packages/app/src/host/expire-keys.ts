@@ -1,7 +1,6 @@
 import { type AppHost, UnavailableError } from '@lolraft/raft-core';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { keyTime } from '../machine/key-clock.js';
-import { KEY_CLOCK_SINCE } from '../machine/messages.js';
 import type { Entries } from '../group/entries.js';
 import type { Mode } from '../group/mode.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
@@ -14,11 +13,10 @@ interface Replica {
 }
 
 /** See `RaftApp.prepareErasure`. Otherwise only commands delete expired idempotency keys, a few at a time. */
-export async function expireKeys(replica: Replica, date: number, signal: AbortSignal): Promise<boolean> {
+export async function expireKeys(replica: Replica, signal: AbortSignal): Promise<boolean> {
   const { machine, entries, host } = replica;
   const firstExpiry = (): number => machine.tasks.results.oldest?.expires ?? Infinity;
   if (firstExpiry() === Infinity) return true;
-  if (machine.meta.keyClock === undefined && entries.raise.lacks(KEY_CLOCK_SINCE)) return firstExpiry() > date;
   let time: number | undefined;
   do {
     signal.throwIfAborted();

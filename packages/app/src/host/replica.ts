@@ -1,6 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
-import { type AppHost, type AppliedCommand, bytesCodec, type CodedApp, systemClock } from '@lolraft/raft-core';
+import {
+  type AppHost,
+  type AppliedCommand,
+  bytesCodec,
+  CLUSTER_VERSION,
+  type CodedApp,
+  systemClock,
+} from '@lolraft/raft-core';
 import { complete, onAbort, type Stepwise } from '@lolraft/raft-core/internal';
 import { CallsMode } from '../calls/calls-mode.js';
 import { ClassMode } from '../calls/class-mode.js';
@@ -11,7 +18,6 @@ import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import { errorStack } from '../errors.js';
 import { Callers } from '../group/callers.js';
-import { AppVersion } from '../group/cluster-version.js';
 import { Entries } from '../group/entries.js';
 import type { AppClock, Leader } from '../group/leader.js';
 import { MemberWatch, type Sample } from '../group/member-watch.js';
@@ -31,7 +37,7 @@ import { watchService } from '../live/watch-service.js';
 import type { Engine, EngineOptions } from '../machine/engine.js';
 import { limitsOf } from '../machine/limit-usage.js';
 import { memoryLimitOf, memoryUsedBy } from '../machine/memory.js';
-import { DERIVED_IDS_SINCE, hasChanges, isMessage, isSqlRequest } from '../machine/messages.js';
+import { hasChanges, isMessage, isSqlRequest } from '../machine/messages.js';
 import { digestIn } from '../machine/response.js';
 import { type Guard, Runner, type RunnerDeps } from '../machine/runner.js';
 import { keyOrderOf } from '../state/stored-state.js';
@@ -119,9 +125,8 @@ export class Replica {
       memoryLimit: () => this.#memoryLimit,
     }));
     const members = new MemberWatch({ clock: this.#clock, log, samples: options.samples, changed: this.#polled });
-    const raise = new AppVersion(() => this.scheduler?.wake());
     const callers = new Callers(latest, (missing) => this.modes.changes.callerNeeds(missing));
-    const entries = (this.entries = new Entries({ machine, members, raise, callers, calls, seed, date, rules: mode }));
+    const entries = (this.entries = new Entries({ machine, members, callers, calls, seed, date, rules: mode }));
     const deps = { machine, entries, queries: new Queries(machine, calls, date), log };
     const ofCalls = new CallsMode({ ...deps, workers, startedAt: date() });
     const changes = new ChangesMode({ ...deps, callers, isDraining: this.#isDraining });
@@ -245,14 +250,9 @@ export class Replica {
           ...modes.changes.describe(),
         }),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, this.#host),
-      // Timers that are overdue fire at once, and must give their effects the keys that they had. A higher version
-      // depends on the state, which may not be loaded yet: see `Meta.inputKeys`.
-      commandAfterRestore: () => ({
-        payload: new Uint8Array(),
-        isVersionOnly: true,
-        clusterVersion: DERIVED_IDS_SINCE,
-      }),
-      prepareErasure: (signal) => expireKeys(this, this.#clock.date(), signal),
+      // It appends no command, but makes a restore skip terms, which fencing tokens and `Build.isJustRestored` need.
+      commandAfterRestore: () => ({ payload: new Uint8Array(), isVersionOnly: true, clusterVersion: CLUSTER_VERSION }),
+      prepareErasure: (signal) => expireKeys(this, signal),
       attachToHost: (host) => this.#attach(host),
       servicesToMount: [
         watchService(() => watches),
@@ -296,8 +296,8 @@ export class Replica {
     const { manifest, pausedFor } = machine.meta;
     return (responses) => {
       const { tasks, meta } = machine;
-      const wantsVersion = this.mode.wantsSplit || (machine.runner.wantsOrdering && this.entries.raise.isNeeded);
-      if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor || wantsVersion)
+      const { wantsSplit } = this.mode;
+      if (tasks.changes !== changes || meta.manifest !== manifest || meta.pausedFor !== pausedFor || wantsSplit)
         this.scheduler?.wake();
       this.mode.applied(meta.manifest !== manifest);
       this.commands.endBatch();
@@ -325,7 +325,6 @@ export class Replica {
     warned.add(workers);
     this.#host = host;
     entries.attach(host);
-    entries.raise.attach(host);
     this.#limitCalls(host);
     entries.members.attach(host);
     this.watches.attach(host);
@@ -335,7 +334,7 @@ export class Replica {
     this.modes.calls.attach(host);
     this.modes.changes.attach(host);
     host.onLeadership((term, signal) =>
-      this.#lead({ machine, entries, host, clock: this.#clock, log, signal, isDraining }, term),
+      this.#lead({ machine, entries, host, clock: this.#clock, log, term, signal, isDraining }),
     );
   }
 
@@ -371,7 +370,7 @@ export class Replica {
     }
   }
 
-  #lead(leader: Leader, term: number): void {
+  #lead(leader: Leader): void {
     const { workers, serves, log } = this.#options;
     // Each entry that waits for a retry listens to it.
     setMaxListeners(0, leader.signal);
@@ -386,7 +385,7 @@ export class Replica {
       // The work may register more work.
       for (let work = workers.leads[started]; work !== undefined; work = workers.leads[started]) {
         started++;
-        void runLead(leader, term, work, this.machine.runner.bugs);
+        void runLead(leader, leader.term, work, this.machine.runner.bugs);
       }
     };
     workers.listeners.add(startNewWork);

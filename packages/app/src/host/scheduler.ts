@@ -1,8 +1,7 @@
 import { AppError, type Timer } from '@lolraft/raft-core';
-import { backoff, onAbort } from '@lolraft/raft-core/internal';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { Version } from '../define-app.js';
 import { errorMessage } from '../errors.js';
-import { DERIVED_IDS_SINCE, INPUT_KEYS_SINCE } from '../machine/messages.js';
 import { taskError } from '../machine/task-draft.js';
 import { cronId } from '../machine/task-entries.js';
 import { BLOCKED, encodeTaskInput, FAILED, queueOf, type Task, TIMERS } from '../machine/tasks.js';
@@ -18,8 +17,6 @@ import { ParkedTasks } from './parked-tasks.js';
 const TIMER_CONCURRENCY = 256;
 /** The date may jump while the leader sleeps, so it checks again after this many milliseconds. */
 const MAX_SLEEP = 10_000;
-/** The delays between attempts to raise the cluster version. */
-const RAISE_BACKOFF = { min: 250, max: 5_000 };
 /** Milliseconds for which a task waits for its handler before the leader warns. Programs register after `start`. */
 const HANDLER_GRACE = 5_000;
 /**
@@ -57,13 +54,6 @@ export class Scheduler {
   #isAwake = false;
   /** The version of the app whose fields this leader has tried to split. */
   #splitIn: Version | undefined;
-  /** The monotonic time of the next attempt to raise the cluster version. */
-  #raiseAt = -Infinity;
-  #raises = 0;
-  /** Whether the delay of a parked task has ended. Its entry needs the raised version. */
-  #hasParked = false;
-  #hasWarnedOfRaise = false;
-  #hasRecordedInputKeys = false;
   /** Milliseconds into the term at which the running suspect has started, if there is one. */
   #suspectSince: number | undefined;
 
@@ -126,9 +116,7 @@ export class Scheduler {
     // Timers and cron jobs wait until a majority has reached their date, so one wrong clock fires none early.
     const agreed = date - clocks.ahead;
     const queues = machine.tasks.queues().filter((queue) => queue !== FAILED && queue !== BLOCKED);
-    const raiseDelay = this.#raiseIfWanted();
     if (mode.wantsSplit) this.#splitFields();
-    this.#recordInputKeys();
     this.#correctCronJobs(agreed, clocks.own === 'right');
     // The suspect with the fewest starts goes first, so a queue that crashes leaders does not hold up the others.
     const startsOf = (queue: string): number => {
@@ -139,34 +127,18 @@ export class Scheduler {
       .sort((a, b) => startsOf(a) - startsOf(b))
       .map((queue) => this.#startQueue(queue, queue.startsWith('effect ') ? date : agreed));
     const parked = this.#parked.release(machine.tasks, entries.members.jumps, (task) => this.#runNow(task));
-    const sleep = Math.min(raiseDelay, parked, ...delays);
+    const sleep = Math.min(parked, ...delays);
     if (sleep !== Infinity)
       this.#timer = clock.setTimer(Math.min(sleep, clock.maxSleep ?? MAX_SLEEP), () => this.wake());
   }
 
   #splitFields(): void {
-    const { machine, entries, log } = this.#leader;
-    if (!entries.raise.isDone || this.#splitIn === machine.rules) return;
+    const { machine, log } = this.#leader;
+    if (this.#splitIn === machine.rules) return;
     this.#splitIn = machine.rules;
     writeEntry(this.#leader, { type: 'splitFields' }).catch((error: unknown) =>
       log(`the fields of the state cannot be stored apart: ${errorMessage(error)}`),
     );
-  }
-
-  /** Backups and moves copy the state, but not the cluster version. */
-  #recordInputKeys(): void {
-    const { machine, entries, log } = this.#leader;
-    if (this.#hasRecordedInputKeys || machine.meta.inputKeys === 'used' || !entries.raise.has(INPUT_KEYS_SINCE)) return;
-    this.#hasRecordedInputKeys = true;
-    writeEntry(this.#leader, { type: 'useInputKeys' }).catch((error: unknown) =>
-      log(`the state cannot record cluster version ${INPUT_KEYS_SINCE}: ${errorMessage(error)}`),
-    );
-  }
-
-  /** Whether the state comes from a cluster or shard with `INPUT_KEYS_SINCE`, and this group is still below it. */
-  get #awaitsInputKeys(): boolean {
-    const { machine, entries } = this.#leader;
-    return machine.meta.inputKeys === 'used' && entries.raise.lacks(INPUT_KEYS_SINCE);
   }
 
   #correctCronJobs(now: number, isClockRight: boolean): void {
@@ -187,18 +159,15 @@ export class Scheduler {
     const { id, key, due } = task;
     const running = this.#runningIn(queueOf(task));
     if (running.has(id) || this.#serves?.(key) === false) return true;
-    this.#hasParked = true;
-    this.#raiseIfWanted();
-    if (this.#leader.entries.raise.isNeeded || running.size >= TIMER_CONCURRENCY) return false;
+    if (running.size >= TIMER_CONCURRENCY) return false;
     this.#track(queueOf(task), task, writeEntry(this.#leader, { type: 'runNow', id, due, key: this.#serves && key }));
     return true;
   }
 
   /** Returns the milliseconds after which the queue needs attention again. */
   #startQueue(queue: string, now: number): number {
-    const { machine, entries, workers, clock, isDraining } = this.#leader;
-    // The effects of a timer get their keys by the cluster version.
-    if (queue === TIMERS ? entries.raise.attempt !== undefined || this.#awaitsInputKeys : isDraining()) return Infinity;
+    const { machine, workers, clock, isDraining } = this.#leader;
+    if (queue !== TIMERS && isDraining()) return Infinity;
     const handler = workers.handlers.get(queue);
     const running = this.#runningIn(queue);
     const elapsed = clock.now() - this.#startedAt;
@@ -242,32 +211,6 @@ export class Scheduler {
     return taskError(latest.app, task) !== undefined && taskError(rules.app, task) === undefined;
   }
 
-  /** Raises the cluster version if the app wants that. Returns the milliseconds until the next attempt. */
-  #raiseIfWanted(): number {
-    const { machine, entries, clock, log } = this.#leader;
-    const { raise } = entries;
-    const version = machine.meta.inputKeys === undefined ? DERIVED_IDS_SINCE : INPUT_KEYS_SINCE;
-    if (!raise.lacks(version) || raise.attempt !== undefined) return Infinity;
-    const isNew = machine.meta.mayRaise === true;
-    const isUsed = this.#leader.mode().wantsSplit || machine.tasks.size(TIMERS) > 0;
-    const timersWait = this.#awaitsInputKeys;
-    const isUrgent = timersWait || machine.runner.wantsOrdering || this.#hasParked || (isNew && isUsed);
-    // A raise needs all members, so a new cluster does not wait for its first ordering key.
-    if (!isUrgent && !(isNew && Object.keys(machine.latest.app.effects).length > 0)) return Infinity;
-    if (clock.now() < this.#raiseAt) return this.#raiseAt - clock.now();
-    this.#raiseAt = clock.now() + backoff(RAISE_BACKOFF, ++this.#raises);
-    // An absent member must not hold up timers. It needs this build anyway, for data of that version.
-    void raise.start({ version, waitsForAbsent: !timersWait }).then(() => {
-      if (!isUrgent || raise.error === undefined || this.#hasWarnedOfRaise) return;
-      this.#hasWarnedOfRaise = true;
-      const cost = raise.isNeeded
-        ? 'ordering keys are refused, a restore would give the effects of timers new keys, and a call copies all fields'
-        : 'a restore may give the effects of timers the keys of other effects';
-      log(`for now, ${timersWait ? 'timers wait' : cost}: ${raise.error}`);
-    });
-    return Infinity;
-  }
-
   #warnOfMissingHandler(queue: string, { id, kind, name }: Task, elapsed: number): number {
     if (elapsed < HANDLER_GRACE) return HANDLER_GRACE - elapsed;
     if (!this.#warned.has(queue))
@@ -307,14 +250,15 @@ export class Scheduler {
 
   /** The leader checks the input, as it does for a client, so that no schema runs on the other nodes. */
   #fire({ id, key, name, input }: Task): Promise<unknown> {
-    const { version, input: schemas } = (this.#leader.machine.rules as Version).app;
+    const { rules, meta } = this.#leader.machine;
+    const { version, input: schemas } = (rules as Version).app;
     const entry = {
       type: 'fire',
       id,
       name,
       version,
-      derivesIds: this.#leader.entries.raise.isDone || undefined,
-      hasInputKeys: this.#leader.entries.raise.has(INPUT_KEYS_SINCE) || undefined,
+      derivesIds: true,
+      hasInputKeys: meta.inputKeys !== undefined || undefined,
       key: this.#serves && key,
     } as const;
     if (!Object.hasOwn(schemas, name)) return writeEntry(this.#leader, entry);

@@ -28,7 +28,7 @@ export interface CommandInfo {
   readonly isTimer?: true | undefined;
   /** For its span and its tasks. The command must not get it, because replicas may differ in it. */
   readonly trace?: Trace | undefined;
-  /** With `timer`: see `INPUT_KEYS_SINCE`. */
+  /** With `timer`: see `Meta.inputKeys`. */
   readonly hasInputKeys?: boolean | undefined;
   /** Whether the result is stored for an idempotency key. */
   readonly storesResult?: boolean | undefined;
@@ -145,6 +145,7 @@ export class CommandScope {
    */
   #newId({ kind, name, input, orderingKey }: NewTask): string {
     const { timer, hasInputKeys } = this.#info;
+    // Stored by 0.1.0 to 0.4.0: below cluster version 7, the tasks of a timer get random ids too.
     if (timer === undefined) return toUuid(this.#random(16));
     this.#checkOpen();
     const what =

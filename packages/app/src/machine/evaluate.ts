@@ -16,8 +16,8 @@ import { begin, dismiss, retry, runNow, schedule, settle } from './task-entries.
 import { nextSequence } from './task-order.js';
 import { MAX_LAST_ERROR } from './tasks.js';
 
-/** Milliseconds after which a timer fires again if its command has to wait for the cluster version. */
-const RAISE_DELAY = 5_000;
+/** Milliseconds after which a timer fires again if its entry allows no ordering key. */
+const ORDERING_DELAY = 5_000;
 /** The same after `mustWait`. That takes an operator, and many timers may wait. */
 const REFUSAL_DELAY = 60_000;
 
@@ -160,8 +160,9 @@ function fire(
           hasInputKeys: entry.hasInputKeys,
         })
       : new AppError('INVALID_INPUT', entry.error);
+  // Stored by 0.2.0 to 0.4.0: see `Stamp.ordering`.
   if (entry.ordering === false && result instanceof AppError && result.appCode === VERSION_PENDING) {
-    target.tasks.put({ ...task, due: info.now + RAISE_DELAY, lastError: result.message });
+    target.tasks.put({ ...task, due: info.now + ORDERING_DELAY, lastError: result.message });
     return undefined;
   }
   target.onCommand?.('timer', task.name, timerInfo, result instanceof AppError ? result : undefined);

@@ -1,5 +1,5 @@
-// The clock by which idempotency keys expire from `KEY_CLOCK_SINCE` on. It advances with log time, which no wrong date
-// affects. Log time itself would not do: older keys have dates, each shard has its own, and a restore may reset it.
+// The clock by which idempotency keys expire. It advances with log time, which no wrong date affects.
+// Log time itself would not do: older keys have dates, each shard has its own, and a restore may reset it.
 import { type Entry, MAX_CLOCK_SKEW } from './messages.js';
 
 export interface KeyClock {
@@ -17,6 +17,7 @@ export interface Clocks {
 
 /** The time with which `StoredResult.expires` is compared. */
 export function keyTime({ keyClock, now }: Clocks): number {
+  // Stored by 0.2.0 to 0.4.0: below cluster version 10, keys expire by the date.
   return keyClock?.time ?? now;
 }
 

@@ -11,8 +11,8 @@ import type { Trace } from '../tracing.js';
 const MARK = [0xff, 0x4c] as const;
 const FORMAT = 1;
 /**
- * The same layout, for a message that builds before `DERIVED_IDS_SINCE` must refuse, because they would misread it: a
- * request with an idempotency key, and a snapshot or piece with stored results or split fields.
+ * The same layout, for a message that 0.1.0 must refuse, because it would misread it: a request with an idempotency
+ * key, and a snapshot or piece with stored results or split fields.
  */
 const EXTENDED_FORMAT = 2;
 /**
@@ -29,21 +29,6 @@ const HEAD_BYTES = 3;
 
 /** The version of a command whose input no schema has checked. Such an entry is always refused. */
 export const UNCHECKED = 0;
-
-/**
- * The cluster version from which the command of a timer takes the ids of its tasks from the timer's id, and from which
- * fields may be split. It also brings ordering keys, idempotency keys, `runNow`, and `dismiss` of pending tasks.
- */
-export const DERIVED_IDS_SINCE = 7;
-
-/** The cluster version from which the key of a timer's effect also depends on the effect's input. */
-export const INPUT_KEYS_SINCE = 8;
-
-/** The cluster version from which entries may hold changes. */
-export const CHANGES_SINCE = 9;
-
-/** The cluster version from which a state may have `Meta.keyClock`. */
-export const KEY_CLOCK_SINCE = 10;
 
 export interface Message<H> {
   readonly header: H;
@@ -121,11 +106,11 @@ export interface Stamp {
   readonly init?: Manifest | undefined;
   /** With `init`, but not from older builds: the leader's initial state; null if it is large or a database. */
   readonly state?: InitialState | null | undefined;
-  /** With `init`, but not from older builds: see `Meta.inputKeys`. */
+  /** While no version is in force: sets `Meta.inputKeys`. 0.1.0 and 0.2.0 leave it out. */
   readonly plansInputKeys?: true | undefined;
   /**
-   * What the ordering key of an effect does. True: it counts. False: the command fails with `VERSION_PENDING`, until
-   * the cluster version is raised. Undefined: nothing, because a member has an older build, which ignores it.
+   * What the ordering key of an effect does. True: it counts. Only releases up to 0.4.0 write the other values, below
+   * cluster version 7. False: the command fails with `VERSION_PENDING`. Undefined: the key is ignored.
    */
   readonly ordering?: boolean | undefined;
   /** The leader's log time, if there are idempotency keys. The first such entry starts `Meta.keyClock`. */
@@ -207,7 +192,7 @@ export type Operation = { readonly key?: string | undefined } & (
       readonly refusal?: { readonly appCode: string; readonly message: string; readonly data?: unknown } | undefined;
     }
   | { readonly type: 'init' }
-  /** Deletes expired idempotency keys, as a command does. It needs `KEY_CLOCK_SINCE`. */
+  /** Deletes expired idempotency keys, as a command does. */
   | { readonly type: 'expireKeys' }
   /** Stops commands, so that the leader can try the migration on the very state that will be migrated. */
   | { readonly type: 'pause'; readonly target: Manifest }
@@ -215,7 +200,7 @@ export type Operation = { readonly key?: string | undefined } & (
   | { readonly type: 'trial'; readonly hasPassed?: true | undefined }
   /** See `Fields`. */
   | { readonly type: 'splitFields' }
-  /** See `Meta.inputKeys`. */
+  /** See `Meta.inputKeys`. Only 0.3.0 and 0.4.0 write it. */
   | { readonly type: 'useInputKeys' }
   | { readonly type: 'resume'; readonly failure?: UpgradeFailure | undefined }
   /** `removes`: the version in force loses unused commands, which all members lack. */
@@ -235,9 +220,9 @@ export type Operation = { readonly key?: string | undefined } & (
       readonly version: number;
       /** Whether the entry has the output of a schema, which replaces the timer's input. */
       readonly hasInput?: boolean | undefined;
-      /** See `DERIVED_IDS_SINCE`. */
+      /** Whether the ids of new tasks derive from the timer's id. Entries below cluster version 7 lack it. */
       readonly derivesIds?: true | undefined;
-      /** See `INPUT_KEYS_SINCE`. */
+      /** Whether the key of an effect derives from its input, and not from its position: see `Meta.inputKeys`. */
       readonly hasInputKeys?: true | undefined;
       /** Why the schema has refused the input. */
       readonly error?: string | undefined;

@@ -11,7 +11,6 @@ import { Transaction } from '../state/transaction.js';
 import { type CommandInfo, CommandScope } from './context.js';
 import type { Engine, StateTransaction } from './engine.js';
 import { checkStorable } from './idempotency.js';
-import { DERIVED_IDS_SINCE } from './messages.js';
 import { PendingQuery } from './pending-query.js';
 import type { Contents } from './snapshot.js';
 import type { BugReports } from '../guard/bug-reports.js';
@@ -69,8 +68,6 @@ export interface CommandResult {
 export class Runner {
   readonly log: (line: string) => void;
   readonly guard: Guard;
-  /** Whether a command has given an ordering key before the cluster version allowed that. */
-  wantsOrdering = false;
   readonly bugs: BugReports | undefined;
   readonly #limits: RunnerDeps['limits'];
   /** Only tests have a guard. They leave rejections unhandled, so that the test runner fails. */
@@ -140,8 +137,8 @@ export class Runner {
 
   /** It runs after the command, so that the command cannot catch the error. */
   #withoutOrdering(name: string, { ordering }: CommandInfo): void {
-    this.wantsOrdering = true;
-    const needs = `an ordering key needs cluster version ${DERIVED_IDS_SINCE}, which is raised once all members are connected`;
+    // Stored by 0.1.0 to 0.4.0: see `Stamp.ordering`.
+    const needs = 'an ordering key needs cluster version 7, which is raised once all members are connected';
     if (ordering === false) throw versionPending(needs);
     if (this.#mayLog('ordering'))
       this.log(`the effects of ${name} are not ordered: ${needs} and have this build of lol`);
@@ -268,8 +265,8 @@ export class Runner {
     if (fields.length <= this.#warnAboveLength) return;
     this.#warnAboveLength = 2 * fields.length;
     this.log(
-      `the state has ${Math.round(fields.length / 1024)} KiB outside of tables. A call copies each field that it uses ` +
-        '(all of them below cluster version 7), and fails if such a copy exceeds 4 MiB: move large collections into a Table',
+      `the state has ${Math.round(fields.length / 1024)} KiB outside of tables. A call copies each field ` +
+        'that it uses, and fails if such a copy exceeds 4 MiB: move large collections into a Table',
     );
   }
 }

@@ -37,13 +37,15 @@ export interface Meta {
    * Older builds drop this field and the next two, so none is compared or affects a result.
    */
   readonly unused?: readonly string[] | undefined;
-  /** The cluster began on a build with `DERIVED_IDS_SINCE`, so its first timer or large field raises the version. */
+  /** The cluster began on 0.2.0 or later. Only a leader of 0.3.0 or 0.4.0 reads it, to raise the cluster version. */
   readonly mayRaise?: true | undefined;
   /**
-   * `planned`: the cluster began on a build with `INPUT_KEYS_SINCE`, and goes to that version as by `mayRaise`.
-   * `used`: it has had that version. A restored cluster and a new shard begin lower, and their timers wait for it.
-   * Undefined: only the operator raises it, so a restore repeats the keys of the older version.
-   * If it is set, the first idempotency key raises the version to `KEY_CLOCK_SINCE`, which came in the same release.
+   * If it is set, the key of a timer's effect derives from the effect's input, and otherwise from its position. A timer
+   * fires again after a restore, and its effects must get the same keys. So the state decides that, and neither an
+   * upgrade of lol nor a restore changes it.
+   *
+   * Stored by 0.3.0 and 0.4.0: `planned`, until the cluster has had version 8. Their restores wait for that version
+   * only with `used`.
    */
   readonly inputKeys?: 'planned' | 'used' | undefined;
   /** The date of the last entry, in milliseconds since 1970. */

@@ -64,8 +64,8 @@ export function schedule(tasks: Tasks, entry: Extract<Operation, { type: 'schedu
   else tasks.put({ id, key, kind: 'cron', name, input: String(next), due: next, sequence: 0, attempts: 0, schedule });
 }
 
-/** Whether `dismiss` of all cluster versions deletes the task. */
-export function isDismissible({ error, schedule }: Task): boolean {
+/** Whether `dismiss` deletes the task without `orPending`. */
+function isDismissible({ error, schedule }: Task): boolean {
   return error !== undefined || schedule !== undefined;
 }
 

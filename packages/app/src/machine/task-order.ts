@@ -22,8 +22,3 @@ const MAX_SEQUENCE_DATE = 8e12;
 export function nextSequence(last: number, date: number): number {
   return Math.max(last + 1, Math.floor(Math.min(date, MAX_SEQUENCE_DATE) * 1_000));
 }
-
-/** Whether a group, or one that has moved keys to it, has had an ordered effect. Only that gives so high a number. */
-export function hasUsedOrdering(sequence: number): boolean {
-  return sequence >= 2 ** 44;
-}

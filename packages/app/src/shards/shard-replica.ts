@@ -6,19 +6,8 @@ import { versionPending, wrongCode } from '../errors.js';
 import { Replica, type ReplicaOptions } from '../host/replica.js';
 import { type Clocks, keyClockAt } from '../machine/key-clock.js';
 import type { Machine } from '../host/machine.js';
-import {
-  DERIVED_IDS_SINCE,
-  decodeMessage,
-  decodeRequest,
-  type Entry,
-  isExtended,
-  isMessage,
-  KEY_CLOCK_SINCE,
-  UNCHECKED,
-  WRITES,
-} from '../machine/messages.js';
+import { decodeMessage, decodeRequest, type Entry, isMessage, UNCHECKED, WRITES } from '../machine/messages.js';
 import { TaskDraft } from '../machine/task-draft.js';
-import { hasUsedOrdering } from '../machine/task-order.js';
 import { isTask, type Tasks, TIMERS } from '../machine/tasks.js';
 import { rulesFor } from '../machine/versions.js';
 import type { Manifest } from '../manifest.js';
@@ -195,21 +184,7 @@ export class ShardReplica {
 
   /** @throws {RaftError} to keep a piece out of the log for now. */
   checkImport(bytes: Uint8Array): void {
-    const { manifest, sequence, keyClock } = readPieceHeader(bytes);
-    // Overdue timers must give their effects the keys that they had, as after `commandAfterRestore`.
-    if (this.#options.workers.isRestoring)
-      this.replica.entries.raise.require('a restore', { version: DERIVED_IDS_SINCE, waitsForAbsent: false });
-    // An absent member must not hold up a move. It needs this build anyway, to run an app with such keys.
-    if (keyClock !== undefined)
-      this.replica.entries.raise.require('a move with idempotency keys', {
-        version: KEY_CLOCK_SINCE,
-        waitsForAbsent: false,
-      });
-    if (hasUsedOrdering(sequence) || isExtended(bytes))
-      this.replica.entries.raise.require('a move with ordering keys or idempotency keys', {
-        version: DERIVED_IDS_SINCE,
-        waitsForAbsent: false,
-      });
+    const { manifest } = readPieceHeader(bytes);
     if (manifest !== undefined) this.#gate.check(manifest, () => void this.#migrated(readPiece(bytes), true));
   }
 

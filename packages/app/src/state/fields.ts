@@ -9,10 +9,7 @@ export type FieldValues = Record<string, unknown>;
 /** The text of joined fields, or the names and parts of split ones. */
 export type EncodedFields = string | { readonly names: readonly string[]; readonly parts: readonly string[] };
 
-/**
- * @limit Characters of all fields outside of tables, which a snapshot writes in one step. Below cluster version 7, they
- * count as one value.
- */
+/** @limit Characters of all fields outside of tables, which a snapshot writes in one step. */
 export const MAX_FIELDS_LENGTH = 4 * MAX_VALUE_LENGTH;
 
 const stateName = (): string => 'state';
@@ -67,7 +64,7 @@ export class Part {
 /**
  * The fields of a state that are no tables. It never changes.
  *
- * They begin *joined*: one part has all of them, and `null` for each table. Older builds know only that form. Once they
+ * They begin *joined*: one part has all of them, and `null` for each table. 0.1.0 knows only that form. Once they
  * are *split*, each has its own part, unless it shares an object with another. The two forms have different digests.
  */
 export class Fields {

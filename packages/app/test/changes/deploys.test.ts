@@ -1,4 +1,4 @@
-import { type AppError, nodeId } from '@lolraft/raft-core';
+import { type AppError, changeSnapshot, nodeId, RESTORE_GAP } from '@lolraft/raft-core';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { z } from 'zod';
@@ -336,7 +336,8 @@ describe('a deploy of an app that replicates changes', () => {
     await cluster.logged('replicates changes now');
     expect(await cluster.client.commands.add({})).to.equal(2);
     await using restored = new Cluster(previous, 3);
-    restored.restore = await cluster.save();
+    const backup = await cluster.save();
+    restored.restore = () => changeSnapshot(backup(), { index: (index) => index + RESTORE_GAP });
     await cluster.replace('n2', previous);
     await cluster.logged('this build logs calls');
     await restored.start();
@@ -346,6 +347,25 @@ describe('a deploy of an app that replicates changes', () => {
     expect(cluster.node('n2').replica.report()).not.to.have.property('isMigrating');
     expect(await restored.client.commands.add({})).to.equal(3);
     expect((await restored.leader()).replica.machine.mode === 'changes').to.equal(false);
+  });
+
+  it('goes back by a restore that skips no index, unless code that replicates changes has led since', async () => {
+    const calls = defineApp(parts);
+    await using cluster = await Cluster.of(build());
+    await cluster.client.commands.add({});
+    const backup = await cluster.save();
+    await using back = new Cluster(calls, 1);
+    back.restore = backup;
+    await back.start();
+    expect(await back.client.commands.add({})).to.equal(2);
+    await using stays = new Cluster(build(), 1);
+    stays.restore = backup;
+    await stays.start();
+    await stays.pass(10_000);
+    await stays.replace('n1', calls);
+    await stays.logged('this build logs calls');
+    await stays.pass(10_000);
+    expect(stays.node('n1').replica.machine.mode).to.equal('changes');
   });
 
   it('runs neither a retry in flight nor a call of an unknown session', async () => {

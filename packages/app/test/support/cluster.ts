@@ -1,12 +1,5 @@
 import { RaftClient } from '@lolraft/raft-client';
-import {
-  DEFAULT_GROUP,
-  nodeId,
-  type RaftGroup,
-  RaftHost,
-  type RestoreSource,
-  type VersionRange,
-} from '@lolraft/raft-core';
+import { DEFAULT_GROUP, nodeId, type RaftGroup, RaftHost, type RestoreSource } from '@lolraft/raft-core';
 import { waitFor } from '@lolraft/raft-core/internal';
 import { MemorySnapshotBucket, MemorySnapshots } from '@lolraft/memory-kit';
 import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
@@ -37,8 +30,6 @@ type Register<A extends DeclaredApp> = (node: Background<A>, cluster: AppCluster
 export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
   /** By node: the milliseconds by which its date is ahead. */
   readonly skews = new Map<string, number>();
-  /** By node: the cluster versions of an older build. */
-  readonly builds = new Map<string, VersionRange>();
   /** By node: its code, if that is not the cluster's first. */
   readonly code = new Map<string, DeclaredApp>();
   /** By node: the bytes of its heap, from its next start. */
@@ -75,13 +66,13 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
     }, `${id} leads`);
   }
 
-  /** As if an older build, which lacks these fields, wrote the first entry. Call it right after `start`. */
-  beginWithout(...fields: (keyof Entry)[]): void {
+  /** As if an older build, which lacks these fields, wrote the entries. Call it right after `start`. */
+  beginWithout(...fields: (keyof Extract<Entry, { type: 'fire' }>)[]): void {
     for (const { machine } of this.running.map(({ replica }) => replica)) {
       const apply = machine.apply.bind(machine);
       machine.apply = (command) => {
         const { header, input } = decodeMessage<Entry>(command.payload);
-        const older = Object.entries(header).filter(([name]) => !fields.includes(name as keyof Entry));
+        const older = Object.entries(header).filter(([name]) => !fields.some((field) => field === name));
         return apply({ ...command, payload: encodeMessage(Object.fromEntries(older), input) });
       };
     }
@@ -134,14 +125,11 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
         date: () => this.date + (this.skews.get(id) ?? 0),
       },
     });
-    const host = await RaftHost.start(
-      {
-        ...defaults,
-        snapshots: new MemorySnapshots({ place: this.#snapshots }),
-        groups: { [DEFAULT_GROUP]: { app: replica.app, ...(this.restore && { restore: this.restore }) } },
-      },
-      this.builds.get(id),
-    );
+    const host = await RaftHost.start({
+      ...defaults,
+      snapshots: new MemorySnapshots({ place: this.#snapshots }),
+      groups: { [DEFAULT_GROUP]: { app: replica.app, ...(this.restore && { restore: this.restore }) } },
+    });
     return { id, host, group: host.group(DEFAULT_GROUP), replica };
   }
 }

@@ -214,10 +214,8 @@ export class Nodes {
     delete app.comparison;
     return {
       ...app,
-      // The entry that raises the cluster version would shift the indexes, and so the random numbers of a seed.
       // The nodes share one clock, so they compare none. Idempotency keys expire by it too.
-      attachToHost: (host) =>
-        app.attachToHost?.({ ...host, raiseClusterVersion: undefined, members: undefined, logTime: undefined }),
+      attachToHost: (host) => app.attachToHost?.({ ...host, members: undefined, logTime: undefined }),
       install: async (snapshot) => {
         await app.install(snapshot);
         this.#installed.add(instance);

@@ -55,7 +55,7 @@ describe('the second deploy', function () {
     expect([[...phases], calls]).to.deep.equal([[0, 1], 2 * rows]);
   });
 
-  it('raises the cluster version once the fields are large, and stores them apart', async () => {
+  it('stores the fields apart once they are large', async () => {
     const notes = defineApp({
       name: 'bank',
       state: () => ({ notes: new Set<string>() }),

@@ -86,7 +86,6 @@ describe('the groups of a secured cluster', () => {
     for (const { raft } of [n1, n2]) await raft.host.createGroup('eu', { initial: 'new', members, app: new Journal() });
     const client = n1.client.group('eu');
     await append(n1, 'eu', 'a');
-    await client.raiseClusterVersion(5);
     await client.changeMembership([{ type: 'remove', id: nodeId('n2') }]);
     await n2.raft.host.removeGroup('eu');
     await n1.raft.host.stopGroup('eu');

@@ -328,14 +328,6 @@ export const DECLARED: readonly Mutant[] = [
     'shiftExpiry(task, 0 * shift)',
   ),
   app(
-    'key-clock-moves-to-an-older-group',
-    ONCE,
-    'shards/shard-replica',
-    'if (keyClock !== undefined)',
-    'if (keyClock?.time === -1)',
-  ),
-  app('key-ends-a-rollback', ONCE, 'group/entries', 'if (meta.inputKeys !== undefined)', 'if (meta.now > 0)'),
-  app(
     'key-confuses-sets',
     ONCE,
     'state/json-copy',
@@ -354,5 +346,4 @@ export const DECLARED: readonly Mutant[] = [
   app('memory-refuses-a-delete', MEMORY, 'changes/growth', 'return growth < 0 || ', 'return '),
   app('memory-forgets-a-member-that-is-down', MEMORY, 'group/member-watch', ' ?? this.#heaps.get(id)', ''),
   app('key-reaches-an-older-leader', ONCE, 'client/caller', '      idempotencyKey !== undefined,\n', ''),
-  app('key-ignores-an-older-member', ONCE, 'group/entries', 'meta.mayRaise === true', 'meta.now > 0'),
 ];

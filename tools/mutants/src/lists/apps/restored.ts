@@ -23,15 +23,7 @@ export const RESTORED_APPS: readonly Mutant[] = [
     'hasInputKeys: true',
   ),
   app('effect-key-depends-on-property-order', KEYS, 'state/codec', 'Object.keys(value).sort()', 'Object.keys(value)'),
-  app('effect-key-before-the-restored-version', KEYS, 'host/scheduler', ' || this.#awaitsInputKeys : ', ' : '),
   app('effect-key-version-is-not-in-backups', KEYS, 'calls/call-log', "{ ...meta, inputKeys: 'used' }", 'meta'),
-  app(
-    'a-timer-raises-without-an-absent-member',
-    'rule 20',
-    'host/scheduler',
-    'waitsForAbsent: !timersWait',
-    'waitsForAbsent: false',
-  ),
   app(
     'effect-key-raises-an-upgraded-cluster',
     'rule 20',
