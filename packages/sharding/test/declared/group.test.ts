@@ -8,7 +8,7 @@ import {
   ShardReplica,
   Workers,
 } from '@lolraft/app/internal';
-import { type AppHost, ClusterVersionError, type RaftApp, systemClock } from '@lolraft/raft-core';
+import { type AppHost, type RaftApp, systemClock } from '@lolraft/raft-core';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
@@ -165,17 +165,12 @@ describe('a group of a declared app', () => {
     const [old, raised] = [new Group(bank1), new Group(bank1)];
     const deposit = (group: Group, owner: string) => group.call('deposit', { owner, amount: 1 }, 'a');
     old.operate({ type: 'init' });
-    old.machine.meta = { ...old.machine.meta, inputKeys: undefined };
-    const host: Partial<AppHost> = {
-      logStatus: () => ({ clusterVersion: 7, commitIndex: 0, replaysAfter: 0 }),
-      raiseClusterVersion: () => Promise.reject(new ClusterVersionError('a member is too old')),
-    };
-    old.shard.replica.entries.raise.attach(host as AppHost);
     deposit(old, 'fig');
+    // As 0.4.0 has stored it below that version.
+    old.machine.meta = { ...old.machine.meta, keyClock: undefined };
     deposit(raised, 'pear');
     const range = { from: '', to: 'm' };
     expect([old.piece(range)[2], old.piece({ from: 'q' })[2]]).to.deep.equal([2, 1]);
-    expect(() => old.shard.checkImport(raised.piece())).to.throw('needs cluster version 10');
     raised.shard.importKeys(range, old.piece(range));
     expect(deposit(raised, 'fig')).to.equal(1);
     raised.shard.replica.entries.attach({ logTime: () => Date.now() + 3_600_000 } as AppHost);
