@@ -128,9 +128,9 @@ export default {
       },
     },
     {
-      // They read the texts of released builds, RocksDB, grpc-js, S3 and V8, or test a message.
+      // They read the texts of 0.3.0, RocksDB, grpc-js, S3 and V8, or test a message.
       files: [
-        'packages/raft-core/src/model/released-texts.ts',
+        'packages/raft-core/src/model/failure.ts',
         'packages/storage-rocksdb/src/{native/database,open-store,rocks-storage}.ts',
         'packages/transport-grpc/src/grpc-client-transport.ts',
         'packages/snapshot-s3/src/failures.ts',

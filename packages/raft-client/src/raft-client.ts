@@ -416,7 +416,7 @@ export class RaftClient implements AsyncDisposable {
    *
    * Leaving the loop ends the call on both sides and closes the iterator of `messages`. That iterator is subject to
    * the node's backpressure. If it throws, the call ends and the error is rethrown here.
-   * @throws as `call`. Also `MethodNotFoundError` if the node's version predates duplex calls.
+   * @throws as `call`.
    */
   duplex(
     service: string,
@@ -477,8 +477,7 @@ export class RaftClient implements AsyncDisposable {
    * then becomes a voter. This call does not wait for the host.
    *
    * It is safe to repeat, and is retried: if the host is a member already, it resolves with that member's number.
-   * @throws {ClusterVersionError} if the group returns to a host below cluster version 5: see `raiseClusterVersion`.
-   * @throws {RaftError} as `changeMembership`. An older build refuses with `InvalidArgumentError`.
+   * @throws {RaftError} as `changeMembership`. A leader of 0.3.0 refuses with `InvalidArgumentError`.
    */
   async addReplica(
     host: { readonly id: string; readonly address: string },

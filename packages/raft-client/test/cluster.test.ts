@@ -101,7 +101,6 @@ describe('against real nodes', function () {
     await stop();
     await start(true);
     await using client = new RaftClient({ transport: network.client(), endpoints: members.map((m) => m.address) });
-    await client.raiseClusterVersion(5);
     const { leader } = await client.status();
     const follower = hosts.find(({ id }) => id !== leader)!.group('main');
     const [n4, n5] = [

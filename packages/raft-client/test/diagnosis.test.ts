@@ -31,8 +31,8 @@ describe('the comparison of clocks in a survey', () => {
 describe('a failed check', () => {
   const full = 'the store is full, and refuses puts (1 of 1 MiB): delete keys';
 
-  it('is classified by its text only if it states no severity', () => {
-    expect(failsStatus(checkProblem('n1', { name: 'quota', text: full }))).to.equal(true);
+  it('is classified by its severity, and never by its text', () => {
+    expect(failsStatus(checkProblem('n1', { name: 'quota', text: full }))).to.equal(false);
     expect(failsStatus(checkProblem('n1', { name: 'quota', text: full, severity: 'warning' }))).to.equal(false);
     expect(failsStatus(checkProblem('n1', { name: 'quota', text: 'fine', severity: 'error' }))).to.equal(true);
   });
@@ -44,7 +44,7 @@ describe('a failed check', () => {
 });
 
 describe('the line on the backup', () => {
-  const failing = [checkProblem('n1', { name: 'archive', text: 'of a released build' })];
+  const failing = [checkProblem('n1', { name: 'archive', kind: 'archive', text: 'it fails' })];
   const [plain, follower, leader] = [{ date: 1 }, { date: 1, backup: {} }, { date: 1, backup: { age: 2_100 } }];
 
   for (const [text, hosts, problems] of [

@@ -91,7 +91,6 @@ export { settleEnd } from './ports/call-handler.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
 export { hasReason, readFailure } from './model/failure.js';
 export { type AnyReason, because, type Failure, type Grounds, groundsOf } from './model/reason.js';
-export { readReleasedCheck, type ReleasedCheck } from './model/released-texts.js';
 export { eraOf } from './model/era.js';
 export { printable, printableLog } from './internal/printable.js';
 export * from './input/index.js';

@@ -107,7 +107,6 @@ export {
 export { complete, type Stepwise } from './internal/stepwise.js';
 export { hasReason, readFailure } from './model/failure.js';
 export { type AnyReason, because, type Failure, type Grounds, groundsOf, type Reason } from './model/reason.js';
-export { isReleasedDial, readReleasedCheck, type ReleasedCheck } from './model/released-texts.js';
 export type { RefusalDetails } from './ports/transport.js';
 export { RESTORE_LABEL } from './node/bootstrap/restore.js';
 export { COMMIT } from './model/commit.js';

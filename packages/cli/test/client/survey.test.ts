@@ -7,7 +7,7 @@ import {
   UnauthenticatedError,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { printable } from '@lolraft/raft-core/internal';
+import { because, printable } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { groupStatus } from '../../src/client/status/service-status.js';
@@ -232,7 +232,7 @@ describe('a status survey', () => {
 
   it('shows other problems beside a failed snapshot', async () => {
     const snapshot = { ...status('n2').snapshot, failure: 'no space' };
-    const n2 = status('n2', { snapshot, settings: [{ name: 'files', value: 'a bad line' }] });
+    const n2 = status('n2', { snapshot, problems: [{ name: 'files', kind: 'files', text: 'a bad line' }] });
     const found = await survey(client({ ...ALL, 'ws://n2:1': n2 }), ['ws://n2:1']);
     expect(statusTable(found)).to.match(/^n2 .* no space; .*a bad line$/m);
   });
@@ -258,7 +258,7 @@ describe('a status survey', () => {
       { disk: { state: 'full', pendingWrites: 0, oldest: 0 } },
       { disk: { state: 'slow', pendingWrites: 1, oldest: 2_000 } },
       { snapshot: { ...snapshot, activity: 'fetching' } },
-      { problems: [{ name: 'quota', text: 'the store is full, and refuses puts (9 of 9 MiB): delete keys' }] },
+      { problems: [{ name: 'quota', kind: 'quota', severity: 'error', text: 'the store is full' }] },
       { clusterId: 'other' },
       { id: nodeId('n7'), divergence: { index: 1, repairing: false, message: 'why' } },
       { snapshot: { ...snapshot, activity: 'unreadable' } },
@@ -289,7 +289,7 @@ describe('a status survey', () => {
     const alone = groupStatus(await survey(client({ 'ws://n2:1': status('n2') }), ['ws://n2:1']));
     expect(statusWarnings(alone)[0]).to.match(/restart or reconnect n1\. Only .* "raftctl recover --host n1"/);
     expect(statusWarnings(alone)[1]).to.match(/^n1 is down: start it/);
-    const waits = new UnavailableError('n3 has no cluster yet [NOT_INITIALIZED]', 'not_applied');
+    const waits = because('NOT_INITIALIZED', new UnavailableError('it waits', 'not_applied'), { node: 'n3' });
     const nodes: StatusClient = {
       status: (at, options) => (at === 'ws://n3:1' ? Promise.reject(waits) : client(ALL).status(at, options)),
     };
@@ -298,7 +298,9 @@ describe('a status survey', () => {
   });
 
   it('warns once of an expiry, outside the table', async () => {
-    const problems = [{ name: 'tokens', text: 'the token ops expires at 2030-01-01T00:00:00Z: renew it' }];
+    const problems = [
+      { name: 'tokens', kind: 'expiry', text: 'the token ops expires at 2030-01-01T00:00:00Z: renew it' },
+    ];
     const nodes = Object.entries(ALL).map(([at, each]) => [at, { ...each, problems }] as const);
     const found = await survey(client(Object.fromEntries(nodes)), ['ws://n1:1']);
     expect(statusTable(found)).not.to.include('expires');
@@ -330,8 +332,8 @@ describe('a status survey', () => {
   });
 
   it('shows the file problems of a running node', async () => {
-    const settings = [{ name: 'files', value: 'line 3 of the access file is not valid' }];
-    const { answers, best } = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { settings }) }), ['ws://n2:1']);
+    const problems = [{ name: 'files', kind: 'files', text: 'line 3 of the access file is not valid' }];
+    const { answers, best } = await survey(client({ ...ALL, 'ws://n2:1': status('n2', { problems }) }), ['ws://n2:1']);
     expect(statusTable({ answers, best }).split('\n')[1]).to.match(/^n2 .* line 3 of the access file is not valid$/);
     expect(isHealthy(answers)).to.equal(true);
   });

@@ -1,6 +1,6 @@
 import { AWAITS_RENEWAL, isRefusedBlank } from '@lolraft/raft-client/internal';
 import type { GroupId, HostEvents, RaftHost } from '@lolraft/raft-core';
-import { hostOfReplica, hasReason, isReleasedDial } from '@lolraft/raft-core/internal';
+import { hostOfReplica, hasReason } from '@lolraft/raft-core/internal';
 import { awaitsMembers } from '../cluster/membership.js';
 import { type Log, type LogFields, notice } from './log.js';
 import { HOST_LINES, type HostLine } from './host-lines.js';
@@ -120,7 +120,7 @@ function logRefusals({ events }: Pick<RaftHost, 'events'>, log: Log, isAbsenceRo
   events.on('connectionRefused', (event) => {
     const { reason, remote, dialled } = event;
     const since = failingSince.get(remote) ?? performance.now();
-    if (dialled !== undefined || isReleasedDial(reason)) failingSince.set(remote, since);
+    if (dialled !== undefined) failingSince.set(remote, since);
     const isRoutine = isRoutineEnd(event) && performance.now() - since < ROUTINE_OUTAGE;
     // A peer dials from a new port each time, and one machine may have several peers.
     const key = `${remote.replace(/:\d+$/, '')} ${reason}`;

@@ -1,4 +1,4 @@
-import { Events, groupId, type HostEvents } from '@lolraft/raft-core';
+import { Events, groupId, type HostEvents, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { logHost } from '../../src/log/log-host.js';
@@ -36,7 +36,12 @@ describe('the text log of a node', () => {
     try {
       const counts = [0, 9_000, 11_000, 12_000].map((now) => {
         performance.now = () => now;
-        events.emit('connectionRefused', { remote: 'ws://a', reason: 'dialling n2 failed: ECONNREFUSED' });
+        events.emit('connectionRefused', {
+          remote: 'ws://a',
+          reason: 'no',
+          kind: 'CONNECTION_REFUSED',
+          dialled: nodeId('n2'),
+        });
         return lines.length;
       });
       expect(counts).to.deep.equal([0, 0, 1, 1]);

@@ -146,19 +146,11 @@ describe('the problems of a group', () => {
     ]);
   });
 
-  it('show the full store of released nodes as one error with advice', () => {
-    const note = 'the store is full, and refuses puts (1 of 1 MiB): delete keys';
-    expect(
-      mergeProblems(['n10', 'n2', 'n1'].map((id) => checkProblem(id, { name: 'quota', text: note }))),
-    ).to.deep.equal([
-      {
-        kind: 'quota',
-        severity: 'error',
-        text: 'n1, n2, n10: the store is full, and refuses puts',
-        detail: '1 of 1 MiB',
-        advice: 'delete keys',
-        command: undefined,
-      },
+  it('show a check that fails alike on several nodes as one problem', () => {
+    const check = { name: 'quota', kind: 'quota', severity: 'error', text: 'the store is full' } as const;
+    const merged = mergeProblems(['n10', 'n2', 'n1'].map((id) => checkProblem(id, check)));
+    expect(merged.map(({ kind, severity, text }) => [kind, severity, text])).to.deep.equal([
+      ['quota', 'error', 'n1, n2, n10: the store is full'],
     ]);
   });
 });

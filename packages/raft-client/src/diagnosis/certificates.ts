@@ -5,7 +5,7 @@ import { byCommand, byHand, type Remedy } from './remedy.js';
 /** Characters. A peer chooses part of a reason. */
 const MAX_REASON = 300;
 
-/** The end of the note of a node whose reload has failed. Other builds read it. */
+/** The end of the note of a node whose reload has failed. */
 export const UNUSABLE_FILES = 'correct the files before the node restarts';
 
 export function reissueRemedy(node: string, flags = ''): Remedy {
@@ -34,7 +34,7 @@ export function refusalRemedy(refusal: Failure, caller: string | undefined, targ
   );
 }
 
-/** The note of a node whose dials fail. Released builds read it, so its beginning is part of the protocol. */
+/** The note of a node whose dials fail. */
 export function formatDialNote(node: string, failures: ReadonlyMap<string, Failure> = new Map()): string | undefined {
   const [first] = failures;
   if (first === undefined) return undefined;

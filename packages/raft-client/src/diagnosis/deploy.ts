@@ -1,6 +1,6 @@
 // What a deploy looks like. The status page, `status` and `can-stop` all show these results.
 import type { NodeStatus } from '@lolraft/raft-core';
-import { checkProblem, failedChecksOf } from './checks.js';
+import { checkProblem } from './checks.js';
 import type { Problem } from './problem.js';
 
 /** Whether the problem says that the build of its subject cannot serve the state. Such a node still votes. */
@@ -9,7 +9,7 @@ export function isUnfitBuild({ kind, severity }: Problem): boolean {
 }
 
 export function hasUnfitBuild(status: NodeStatus): boolean {
-  return failedChecksOf(status).some((check) => isUnfitBuild(checkProblem(status.id, check)));
+  return (status.problems ?? []).some((check) => isUnfitBuild(checkProblem(status.id, check)));
 }
 
 /** `yes` or `no`. Undefined if the node does not report its readiness. */

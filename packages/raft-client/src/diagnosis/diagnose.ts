@@ -24,6 +24,7 @@ import { clockProblems } from './clocks.js';
 import { phaseOf } from './phase.js';
 import { recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
 import { loadingProblem } from './local-problems.js';
+import { type GatedFix, versionProblems } from './versions.js';
 
 export interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
@@ -48,8 +49,9 @@ const MEMBERS_UNKNOWN = errorOf(
  * Finds the problems of one group.
  * @param own The status of the node that has made the survey. Then only the members of its cluster count. For a command
  * line, every endpoint counts.
+ * @param fixes For tests: see `versionProblems`.
  */
-export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus): Diagnosis {
+export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, fixes?: readonly GatedFix[]): Diagnosis {
   const statuses = statusesOf(answers);
   const original = findOriginal(statuses);
   const best = [original, bestOf(statuses)].find((each) => each && each.clusterId === (own ?? each).clusterId) ?? own;
@@ -110,6 +112,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus): Di
   );
   const clocks = new Map(members.filter(({ status }) => status !== undefined).map(({ id, clock }) => [id, clock]));
   problems.push(...clockProblems(clocks, problems));
+  if (leader !== undefined) problems.push(...versionProblems(best.clusterVersion, fixes));
   return { best, members, leader, problems, quorums: [quorum], backlogs, backup: backupSummary(statuses, problems) };
 }
 

@@ -68,8 +68,12 @@ export function combineGroups(diagnoses: readonly Diagnosis[], stopped: Iterable
     if (!rows.has(group)) rows.set(group, { group, state: 'stopped', leader: undefined, members: [] });
   const backup = diagnoses[0]?.backup;
   const uncovered = [...rows.keys()].slice(1).sort(compareNames);
+  // The warning of the group with the lowest cluster version names all fixes that any group lacks.
+  const lowest = Math.min(...diagnoses.map(versionOf));
+  const problemsOf = (diagnosis: Diagnosis): Problem[] =>
+    diagnosis.problems.filter(({ kind }) => kind !== 'clusterVersion' || versionOf(diagnosis) === lowest);
   return {
-    problems: combineProblems(diagnoses.flatMap(({ problems }, i) => (i === 0 ? problems : problems.map(withoutNote)))),
+    problems: combineProblems(diagnoses.map(problemsOf).flatMap((each, i) => (i === 0 ? each : each.map(withoutNote)))),
     quorums: diagnoses
       .flatMap(({ quorums }) => quorums)
       .map((each) => ({ ...each, members: each.members.map((one) => ({ ...one, id: hostOfReplica(one.id) })) })),
@@ -79,6 +83,10 @@ export function combineGroups(diagnoses: readonly Diagnosis[], stopped: Iterable
     backup: backup && withUncovered(backup, uncovered),
     groups: [...rows.values()].sort(worstFirst),
   };
+}
+
+function versionOf({ best, leader }: Diagnosis): number {
+  return best === undefined || leader === undefined ? Infinity : best.clusterVersion;
 }
 
 export function worstFirst(a: GroupRow, b: GroupRow): number {

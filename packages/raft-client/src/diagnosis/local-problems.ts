@@ -1,7 +1,7 @@
 // The rules for what the status of one replica shows by itself. They hold with and without shards.
 import type { NodeStatus } from '@lolraft/raft-core';
 import { DAMAGED, withAdvice } from './advice.js';
-import { failedChecksOf, isDelay } from './checks.js';
+import { isDelay } from './checks.js';
 import { isLoading } from './members.js';
 import { errorOf, type Problem, warningOf } from './problem.js';
 import { byHand } from './remedy.js';
@@ -38,7 +38,7 @@ export function diskProblems(id: string, status: NodeStatus): Problem[] {
 
 /** Whether a failed check explains the pending write, so that the disk is not to blame. */
 function waitsForProcess(status: NodeStatus): boolean {
-  return failedChecksOf(status).some((check) => isDelay(check) && (check.severity === 'error' || !diskHangs(status)));
+  return (status.problems ?? []).some((check) => isDelay(check) && (check.severity === 'error' || !diskHangs(status)));
 }
 
 export function diskFullProblem(node: string): Problem {
@@ -46,11 +46,11 @@ export function diskFullProblem(node: string): Problem {
   return errorOf('diskFull', `the disk of ${node} is full`, advice, { impairs: node });
 }
 
-export function diskHangs({ disk }: NodeStatus): boolean {
+function diskHangs({ disk }: NodeStatus): boolean {
   return disk?.state === 'slow' && disk.oldest >= MAX_DISK_WAIT;
 }
 
-export function diskHangsProblem(node: string): Problem {
+function diskHangsProblem(node: string): Problem {
   const advice = byHand('check its volume, and what else uses it');
   return errorOf('diskHangs', `the disk of ${node} hangs`, advice, { impairs: node });
 }

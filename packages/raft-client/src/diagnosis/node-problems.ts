@@ -5,7 +5,7 @@ import { refusalRemedy } from './certificates.js';
 import { failsHandshake, follows, isRefusal, lacksGroup, lagOf, type SurveyedNode } from './members.js';
 import { errorOf, lagProblem, MAX_LAG, type Problem, renewalRemedy } from './problem.js';
 import { byCommand, byHand, type Remedy } from './remedy.js';
-import { checkProblem, failedChecksOf } from './checks.js';
+import { checkProblem } from './checks.js';
 import { diskProblems, loadingProblem, localProblems } from './local-problems.js';
 import { phaseOf } from './phase.js';
 import { startingProblem, waitingErrorProblem, waitingNodeId } from './waiting.js';
@@ -89,7 +89,7 @@ function obstacleProblem({ id, obstacle }: SurveyedNode, best: NodeStatus, canRe
 export function hostProblems(node: SurveyedNode, best: NodeStatus | undefined, hasLeader: boolean): Problem[] {
   const { id, status, error } = node;
   if (status === undefined) return [requestProblem(id, error) ?? absenceProblem(node, best, hasLeader)];
-  return [...diskProblems(id, status), ...failedChecksOf(status).map((check) => checkProblem(id, check))];
+  return [...diskProblems(id, status), ...(status.problems ?? []).map((check) => checkProblem(id, check))];
 }
 
 /** Undefined if the node is down, or has no cluster. */

@@ -18,7 +18,7 @@ import { isWaitingError } from './waiting.js';
  */
 export type Phase = 'unreachable' | 'waiting' | 'starting' | 'loading' | 'migrating' | 'unfit' | 'serving' | 'stopped';
 
-/** What is known of a member. Released builds report all of it. */
+/** What is known of a member. */
 export interface Observation {
   readonly status?: NodeStatus | undefined;
   /** The error of the request for its status. */

@@ -1,6 +1,13 @@
 import { byCommand, byHand, type Remedy } from './remedy.js';
 
-type ClusterKind = 'noLeader' | 'noMajority' | 'severalClusters' | 'secondHistory' | 'notConnected' | 'fewVoters';
+type ClusterKind =
+  | 'noLeader'
+  | 'noMajority'
+  | 'severalClusters'
+  | 'secondHistory'
+  | 'notConnected'
+  | 'fewVoters'
+  | 'clusterVersion';
 type NodeKind = 'down' | 'waiting' | 'handshake' | 'statusRefused' | 'notSurveyed' | 'noReplica' | 'clock';
 type IdentityKind = 'otherNode' | 'otherCluster' | 'otherDirectory' | 'oldCopy' | 'notMember';
 type MemberKind = 'disconnected' | 'notFollowing' | 'lag' | 'applyStalled' | 'loadStalled' | 'promoting' | 'learner';

@@ -45,8 +45,7 @@ async function stateAt<Host>(search: HostSearch<Host>, address: string): Promise
   } catch (error) {
     if (error instanceof MethodNotFoundError)
       refuseRecovery(
-        `the node at ${address} has an older build, or is of another kind: ` +
-          'upgrade it, or recover from a data directory',
+        `the node at ${address} is of another kind: name other endpoints, or recover from a data directory`,
       );
     if (!isRemoteFailure(error)) throw error;
     return undefined;

@@ -6,11 +6,10 @@ export interface InspectedHost {
   readonly id: string;
   readonly address: string;
   readonly store: string;
-  /** Older builds do not report it. */
-  readonly cluster?: string;
-  /** Its clock, in milliseconds since 1970. Older builds do not report it. */
-  readonly date?: number;
-  /** Whether its recovery can keep the lost members. An older build would ignore that request. */
+  readonly cluster: string;
+  /** Its clock, in milliseconds since 1970. */
+  readonly date: number;
+  /** `raftctl` of 0.3.0 and 0.4.0 refuses to keep the lost members without it. */
   readonly canKeepMembers?: boolean;
   /** The hosts that are connected to it. */
   readonly peers: readonly string[];

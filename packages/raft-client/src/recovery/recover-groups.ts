@@ -126,8 +126,6 @@ function planGroup(
   lost: readonly string[],
   keepsMembers: boolean,
 ): GroupRecovery {
-  if (keepsMembers && newest.host.canKeepMembers !== true)
-    refuseRecovery(`${newest.host.id} has an older build, which cannot keep the lost members: upgrade it first`);
   const { configuration, group } = newest;
   const members = membersOf(configuration).filter(({ id }) => id !== newest.id);
   const survivorOf = ({ id, store }: Member): Survivor =>

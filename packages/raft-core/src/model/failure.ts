@@ -1,12 +1,14 @@
 import { type AnyReason, because, type Failure } from './reason.js';
-import { readReleasedFailure } from './released-texts.js';
 
-/** The plain data of an error or refusal. One without a reason may be from a released build, so its text is read. */
+/** 0.3.0 sends these without the reason `STARTING`. Read no other text: give a new message a reason. */
+const STARTING_TEXT = /\bthe (host|node) is starting$/;
+
+/** The plain data of an error or refusal. */
 export function readFailure({ message, reason, facts, code }: Failure & { readonly code?: string }): Failure {
   if (reason !== undefined) return { message, reason, facts };
-  const released = readReleasedFailure(message);
+  if (STARTING_TEXT.test(message)) return because('STARTING', { message });
   const isDenied = code === 'UNAUTHENTICATED' || code === 'PERMISSION_DENIED';
-  return released.reason === undefined && isDenied ? because('ACCESS_DENIED', released) : released;
+  return isDenied ? because('ACCESS_DENIED', { message }) : { message };
 }
 
 export function hasReason(failure: Failure | undefined, ...reasons: readonly AnyReason[]): boolean {

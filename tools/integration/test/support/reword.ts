@@ -2,8 +2,8 @@
 import type { Change } from '@lolraft/tool-process-kit';
 
 const OWN = /\/(packages|apps)\/[\w-]+\/dist\/src\//;
-/** Their sentences are those of released builds, etcd, SQLite and shells. */
-const KEPT = /\/released-texts\.js|\/(generated|completion)\/|\/api\/etcd\/|\/app-sqlite\/dist\/src\/sql\//;
+/** Their sentences are those of etcd, SQLite and shells. */
+const KEPT = /\/(generated|completion)\/|\/api\/etcd\/|\/app-sqlite\/dist\/src\/sql\//;
 
 const SENTENCE = /(^| )(the|an?|is|are|was|has|have|no|not|cannot|to|of|at|and|or|it|its|for|failed|nearly)[ :,]/;
 const SQL = /\b(SELECT|INSERT|UPDATE|DELETE|CREATE|PRAGMA)\b/;
