@@ -18,7 +18,6 @@ import type { MapChange, MapChanged } from '../directory/changes.js';
 import type { Survey } from '../directory/map-service.js';
 import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
 import { ServiceView } from '../survey/service-view.js';
-import { survey } from '../survey/survey.js';
 import { AnyHost } from './any-host.js';
 
 export interface AdminCallOptions {
@@ -74,7 +73,7 @@ export class AdminClient {
 
   /** @throws {MethodNotFoundError} if the hosts run without shards. */
   async view(): Promise<SurveyView> {
-    const { map, reports = await survey(map, this.groups), stalled } = await this.#anyHost.survey();
+    const { map, reports, stalled } = await this.#anyHost.survey();
     return Object.assign(new ServiceView(map, reports), { stalled });
   }
 

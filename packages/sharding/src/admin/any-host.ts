@@ -1,5 +1,5 @@
 import { RaftClient, type RaftClientOptions } from '@lolraft/raft-client';
-import { type Clock, MethodNotFoundError, RaftError, UnavailableError } from '@lolraft/raft-core';
+import { type Clock, RaftError, UnavailableError } from '@lolraft/raft-core';
 import { fetchRoutes, fetchSurvey, type Survey } from '../directory/map-service.js';
 import type { ShardMap } from '../directory/shard-map.js';
 import { SURVEY_TIMEOUT_MS, waitFor } from '@lolraft/raft-core/client/internal';
@@ -11,7 +11,7 @@ const PAUSE = 100;
 
 /**
  * Uses whichever endpoint responds first. Each call names its endpoint: otherwise the client would wait for a dead
- * node if all others lack the method, as unsharded nodes and older builds do.
+ * node if all others lack the method, as unsharded nodes do.
  */
 export class AnyHost {
   readonly #client: RaftClient;
@@ -33,15 +33,9 @@ export class AnyHost {
     return (await this.#retry(() => this.#find())).map;
   }
 
-  /** Without reports if the host has an older build. @throws as `map` */
-  survey(): Promise<Partial<Survey> & { readonly map: ShardMap }> {
-    return this.#retry(async () => {
-      const { address, map } = await this.#find();
-      return fetchSurvey(this.#client, address).catch((error: unknown) => {
-        if (error instanceof MethodNotFoundError) return { map };
-        throw error;
-      });
-    });
+  /** @throws as `map` */
+  survey(): Promise<Survey> {
+    return this.#retry(async () => fetchSurvey(this.#client, (await this.#find()).address));
   }
 
   async #find(): Promise<{ readonly address: string; readonly map: ShardMap }> {

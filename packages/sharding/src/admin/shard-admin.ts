@@ -1,5 +1,5 @@
 import { RaftError } from '@lolraft/raft-core';
-import { warnOfUnknownOptions, hasReason } from '@lolraft/raft-core/internal';
+import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { DIRECTORY_CLIENT_OPTIONS, type DirectoryClientOptions } from '../client/directory-client.js';
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 import { isRemovedHost, type ShardMap } from '../directory/shard-map.js';
@@ -90,7 +90,6 @@ export class ShardAdmin implements AsyncDisposable {
 
   /**
    * Changes the automation policy and the number of replicas per group. Omitted settings stay unchanged.
-   * @throws {ClusterVersionError} if the directory does not have cluster version 5.
    */
   async configure(
     { replicas, ...policy }: Partial<ShardPolicy> & { readonly replicas?: number | undefined },
@@ -179,7 +178,7 @@ export class ShardAdmin implements AsyncDisposable {
 
   /**
    * @internal As `forget`, but also revokes the host's certificates, and refuses its name until `admit`.
-   * @returns False if the host was only forgotten, because the directory does not have cluster version 7.
+   * @returns False if the host was only forgotten, because a leader of 0.4.0 has the directory below version 7.
    */
   async remove(host: string): Promise<boolean> {
     await this.#checkNoLearner(host);
@@ -187,9 +186,7 @@ export class ShardAdmin implements AsyncDisposable {
       await this.#client.directory.change({ type: 'removeHost', id: host, time: Date.now() });
       return true;
     } catch (error) {
-      // A leader with an older build does not know the change.
-      const isUnknown = error instanceof RaftError && hasReason(error, 'UNKNOWN_CHANGE');
-      if (!isUnknown && !(error instanceof RaftError && error.code === 'CLUSTER_VERSION')) throw error;
+      if (!(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION') throw error;
     }
     await this.#client.directory.change({ type: 'forget', id: host });
     return false;

@@ -27,7 +27,7 @@ interface CapturedShard extends OpenHost, CapturedGroup {
 
 /**
  * As `readShards`, but no effect begins or ends between the snapshots: see `CAPTURE_SERVICE`.
- * @returns False, before any visit, if the app has no effects, or a leader has an older build.
+ * @returns False, before any visit, if the app has no effects.
  * @throws {RaftError} also if a host stops before its shards are read.
  */
 export async function captureShards(shards: ShardClient, visit: Visit, options: ReadShardsOptions): Promise<boolean> {

@@ -152,6 +152,11 @@ export class DirectoryClient implements AsyncDisposable {
     return this.learn(map);
   }
 
+  /** @internal The cluster version of the directory, which stands for the service. @throws {RaftError} */
+  async clusterVersion(): Promise<number> {
+    return (await this.#call((client) => client.status())).clusterVersion;
+  }
+
   /** Like `read`, but concurrent callers share one request. So the latest changes may be missing. */
   refresh(): Promise<ShardMap> {
     this.#reading ??= this.read().finally(() => {

@@ -1,6 +1,4 @@
-import { RaftError } from '@lolraft/raft-core';
 import type { ShardMap } from '../directory/shard-map.js';
-import { FRAGMENTS_SINCE } from '../group/fragments.js';
 import {
   type CopiedPiece,
   decodeShardResponse,
@@ -32,16 +30,9 @@ export class GroupOrders {
   /** Resolves once the group has applied the order. @throws {RaftError} A retry is safe: see `Order`. */
   async give(group: string, order: Order, bytes?: Uint8Array): Promise<MoveStatus> {
     const payload = encodeOrder(order, bytes);
-    const { value } = await this.#groups.call(group, this.#map, async (client) => {
-      try {
-        return await client.write(payload, { idempotent: true });
-      } catch (error) {
-        if (order.type !== 'fragment' || !(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION') throw error;
-        // The key cannot move in any other way, and the source may have stopped serving it.
-        await client.raiseClusterVersion(FRAGMENTS_SINCE);
-        return client.write(payload, { idempotent: true });
-      }
-    });
+    const { value } = await this.#groups.call(group, this.#map, (client) =>
+      client.write(payload, { idempotent: true }),
+    );
     return decodeShardResponse<MoveStatus>(value).value;
   }
 

@@ -6,15 +6,14 @@ import type { MovePhase, ShardGroup, ShardHostRecord, ShardMap } from './shard-m
 export type MapChange =
   | HostsChange
   /**
-   * Makes `change`, and records the stores of hosts, by their ids. It needs cluster version 4. It is a type of its own,
-   * because older builds refuse a type that they do not know, but would ignore a field.
+   * Makes `change`, and records the stores of hosts, by their ids.
    */
   | { readonly type: 'withStores'; readonly change: HostsChange; readonly stores: Readonly<Record<string, string>> }
   /** Drains the host, or ends its drain. */
   | { readonly type: 'drain'; readonly id: string; readonly isLeaving: boolean }
   /** The host is permanently gone. No group is on it. */
   | { readonly type: 'forget'; readonly id: string }
-  /** As `forget`, but the name returns only by `admitHost`. See `HostRemoval`. Both need cluster version 7. */
+  /** As `forget`, but the name returns only by `admitHost`. See `HostRemoval`. */
   | { readonly type: 'removeHost'; readonly id: string; readonly time: number }
   | { readonly type: 'admitHost'; readonly id: string }
   /** A range goes to another group: to the one that is named, or to a new one on these hosts. */

@@ -1,14 +1,7 @@
-import { InvalidArgumentError, requireClusterVersion } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import { MAX_CLOCK_SKEW, because } from '@lolraft/raft-core/internal';
 import type { MapChange } from './changes.js';
 import { checkPolicy } from './policy.js';
-
-/** The cluster version of the directory since which the map has the stores of hosts. */
-export const STORES_SINCE = 4;
-/** The cluster version since which the map has an id, a policy, and replica numbers. */
-export const MAP_ID_SINCE = 5;
-/** The cluster version since which the map has the removals of hosts. */
-export const REMOVALS_SINCE = 7;
 
 type Check = (value: unknown) => boolean;
 type Fields = Readonly<Record<string, Check>>;
@@ -110,25 +103,11 @@ const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
   split: { range: isRange, to: isStrings, expected: isInteger },
 };
 
-const SINCE: Partial<Readonly<Record<MapChange['type'], readonly [version: number, what: string]>>> = {
-  withStores: [STORES_SINCE, 'the store of a host'],
-  identify: [MAP_ID_SINCE, 'the id of the map'],
-  configure: [MAP_ID_SINCE, 'a policy'],
-  members: [MAP_ID_SINCE, 'a record of the members of a group'],
-  tombstone: [MAP_ID_SINCE, 'the tombstone of a learner'],
-  keepSplit: [MAP_ID_SINCE, 'keeping an automatic split'],
-  recover: [MAP_ID_SINCE, 'a recovery'],
-  amend: [MAP_ID_SINCE, 'a recovery'],
-  split: [MAP_ID_SINCE, 'an automatic split'],
-  removeHost: [REMOVALS_SINCE, 'revoking the name of a host'],
-  admitHost: [REMOVALS_SINCE, 'the return of a removed host'],
-};
-
 /**
  * Checks a change before it enters the log. It comes as JSON from a client, so it may have any form.
- * @throws {InvalidArgumentError | ClusterVersionError}
+ * @throws {InvalidArgumentError}
  */
-export function checkChange(change: unknown, clusterVersion: number): void {
+export function checkChange(change: unknown): void {
   if (!isObject(change) || typeof change['type'] !== 'string' || !Object.hasOwn(FIELDS, change['type']))
     throw because(
       'UNKNOWN_CHANGE',
@@ -141,8 +120,6 @@ export function checkChange(change: unknown, clusterVersion: number): void {
         `the change "${type}" cannot have ${JSON.stringify(change[name] ?? null).slice(0, 100)} as "${name}"`,
       );
   if (type === 'configure') checkPolicy(change['policy'] as object);
-  const since = SINCE[type];
-  if (since !== undefined) requireClusterVersion(since[0], clusterVersion, since[1]);
   if (type === 'removeHost' && Math.abs((change['time'] as number) - Date.now()) > MAX_CLOCK_SKEW)
     throw new InvalidArgumentError('the clocks of the caller and the service differ by minutes: correct that first');
 }

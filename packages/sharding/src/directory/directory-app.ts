@@ -37,7 +37,7 @@ export function observedDirectoryApp(
     {
       apply: (change: MapChange) => {
         const changed = changeOrRefuse(map, change);
-        // Builds without policies do not have `withStores`.
+        // Stored by 0.1.0 to 0.4.0: a plain `found`, below cluster version 4. Such a service gets no initial policy.
         if (map.epoch === 0 && change.type === 'withStores' && change.change.type === 'found') onBootstrap?.();
         map = changed.map;
         return changed.result;
@@ -51,8 +51,8 @@ export function observedDirectoryApp(
         return { read: () => [new TextEncoder().encode(JSON.stringify(view))] };
       },
       roleOfCommand: () => 'admin',
-      validate: (change, { clusterVersion }) => {
-        checkChange(change, clusterVersion);
+      validate: (change) => {
+        checkChange(change);
         // The initial policy has no effect after another one, so an earlier change would reset all other settings.
         if (change.type === 'configure' && change.unlessSet !== true && map.policy === undefined && isNewService())
           throw new AppError(BUSY, 'the map of shards has no initial policy yet', { retryable: true });
@@ -62,7 +62,7 @@ export function observedDirectoryApp(
   );
 }
 
-/** Released builds have let malformed changes into the log, and stopped at them. No replica has applied one. */
+// Stored by 0.1.0: malformed changes, at which its first builds stopped. No replica has applied one.
 function changeOrRefuse(map: ShardMap, change: MapChange): ChangedMap {
   try {
     return changeMap(map, change);

@@ -9,17 +9,10 @@ import type { ShardMap } from './shard-map.js';
 /** The service through which every host serves its cached map, even without a replica of the directory. */
 const MAP_SERVICE = 'lol.sharding.v1.Map';
 const NOTHING = new Uint8Array();
-/** Marks a request that accepts an inferred map. Older builds would mistake one for the directory's map. */
+/** Marks a request that accepts an inferred map. Other callers need the directory's own. */
 const ACCEPTS_INFERRED = Uint8Array.of(1);
 /** Milliseconds that a host may take to scan a shard for its split key. */
 const SPLIT_KEY_TIMEOUT = 120_000;
-
-/** The groups that a host currently leads. */
-export interface LedGroups {
-  readonly groups: readonly string[];
-  /** The subset whose leader is determined by member priorities. */
-  readonly prioritized: readonly string[];
-}
 
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value));
 
@@ -27,7 +20,7 @@ const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.str
 export interface Survey {
   readonly map: ShardMap;
   readonly reports: Reports;
-  /** By the host's earlier surveys. Absent if it has an older build. */
+  /** By the host's earlier surveys. */
   readonly stalled?: Stalled | undefined;
   /** Why there is no map yet, if a conversion to shards waits. */
   readonly conversionProblem?: string | undefined;
@@ -38,8 +31,6 @@ export interface MapServiceDeps {
   known(): Promise<ShardMap>;
   /** Like `known`, but returns an inferred map if that is newer. */
   routes(): Promise<ShardMap>;
-  /** Only for directory leaders that run an older build. */
-  leads(): LedGroups;
   report(): Promise<HostReport>;
   survey(): Promise<Survey>;
   splitKey(group: string, by: SplitBy, signal: AbortSignal): Promise<Key | undefined>;
@@ -55,7 +46,6 @@ export function mapService(deps: MapServiceDeps): MountedService {
     name: MAP_SERVICE,
     methods: {
       Known: readMethod((request) => (request.length > 0 ? deps.routes() : deps.known())),
-      Leads: readMethod(() => deps.leads()),
       Report: readMethod(() => deps.report()),
       Survey: readMethod(() => deps.survey()),
       SplitKey: {
@@ -84,7 +74,7 @@ export function fetchRoutes(client: Caller, address: string, timeout?: number): 
   return callHost<ShardMap>(client, 'Known', address, timeout === undefined ? {} : { timeout }, ACCEPTS_INFERRED);
 }
 
-/** @throws {MethodNotFoundError} if the host takes no part in a sharded service, or is of an older build. */
+/** @throws {MethodNotFoundError} if the host takes no part in a sharded service. */
 export function fetchReport(client: Caller, address: string, timeout: number): Promise<HostReport> {
   return callHost<HostReport>(client, 'Report', address, { timeout });
 }

@@ -1,8 +1,5 @@
 import type { Order } from './orders.js';
 
-/** The cluster version since which a log may have fragments. */
-export const FRAGMENTS_SINCE = 5;
-
 export type FragmentOrder = Extract<Order, { type: 'fragment' }>;
 
 /** The first fragments of a `put` order, as a snapshot keeps them. */

@@ -83,9 +83,6 @@ export interface RecoveryRecord {
   readonly lastIndex: number;
 }
 
-/** The cluster version since which there are the orders `halt` and `settle`. */
-export const RECOVERY_SINCE = 5;
-
 /** Queries that the sharding layer handles itself, without the app. */
 export type ShardQuery =
   | { readonly type: 'standing' }

@@ -272,7 +272,7 @@ export class RangeOwnership {
     this.#touched = new KeySet([], TOUCHED_LIMITS);
     if (isLast) this.#held.delete(leaving.range);
     const marks = isLast ? app.marks?.() : undefined;
-    // Orders from older builds lack `to`, so watches cannot be redirected.
+    // Stored by 0.1.0: an order without `to`, for which watches cannot be redirected.
     if (marks !== undefined)
       this.#periods = withDeparture(this.#periods, leaving.range, { at: marks.now, move, group: to ?? '' });
   }

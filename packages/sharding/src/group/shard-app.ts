@@ -8,7 +8,6 @@ import {
   type ValidationInfo,
   InvalidArgumentError,
   type RaftApp,
-  requireClusterVersion,
   type RestoreCommand,
   type SnapshotSource,
   type Steps,
@@ -19,9 +18,8 @@ import type { StagedBackup } from '../backup/staged-backup.js';
 import { beginsFrame, encodeFrame } from '../frame.js';
 import { ALL_KEYS, describeRange, type Key, type Keys, rangesOf } from '../keys/key-range.js';
 import { CallSample } from './call-sample.js';
-import { FRAGMENTS_SINCE } from './fragments.js';
 import { RangeOwnership, type StoredOwnership } from './range-ownership.js';
-import { decodeOrder, decodeShardQuery, type ShardQuery, RECOVERY_SINCE } from './orders.js';
+import { decodeOrder, decodeShardQuery, type ShardQuery } from './orders.js';
 import type { ShardableApp, KeyTransfer } from './shardable-app.js';
 import { shardComparison } from './shard-comparison.js';
 import { openShardSnapshot, shardSnapshot, stagedSnapshot, type StoredShard } from './shard-snapshot.js';
@@ -202,10 +200,7 @@ export class ShardApp implements RaftApp {
   }
 
   validate(payload: Uint8Array, info: ValidationInfo): void {
-    const type = decodeOrder(payload)?.order.type;
-    if (type === 'fragment') requireClusterVersion(FRAGMENTS_SINCE, info.clusterVersion, 'to move so large a key');
-    if (type === 'halt' || type === 'settle') requireClusterVersion(RECOVERY_SINCE, info.clusterVersion, 'a recovery');
-    if (type !== undefined) return;
+    if (decodeOrder(payload) !== undefined) return;
     this.#app.keysOfCommand(payload);
     this.#app.validate?.(payload, info);
   }

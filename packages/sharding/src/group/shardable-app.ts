@@ -117,7 +117,7 @@ export function partedApp<C, R, Q, A>(
   checkAppMethods(app);
   const warn = warnings(options);
   const apply = (command: C, context: CommandContext): R => {
-    // Released builds have let such commands into the log.
+    // Stored by 0.1.0: commands without valid keys.
     const keys = app.keysOfCommand(command);
     if (!isKeys(keys)) throw new AppError('BAD_KEY', notKeys(keys).message);
     try {

@@ -7,19 +7,10 @@ import {
   type RaftGroup,
   type RaftHost,
 } from '@lolraft/raft-core';
-import {
-  isRevocation,
-  tryRaise,
-  versionedGroup,
-  type VersionWish,
-  withDefaults,
-  drawHex128,
-  waitFor,
-} from '@lolraft/raft-core/internal';
+import { isRevocation, withDefaults, drawHex128, waitFor } from '@lolraft/raft-core/internal';
 import { OtherMapError } from '../client/errors.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
-import { MAP_ID_SINCE, REMOVALS_SINCE, STORES_SINCE } from '../directory/check-change.js';
 import { directoryCodec } from '../directory/directory-app.js';
 import type { ShardPolicy } from '../directory/policy.js';
 import { isForgottenStore, isRemovedHost, type ShardMap } from '../directory/shard-map.js';
@@ -27,15 +18,8 @@ import type { Warn } from '../group/warnings.js';
 import type { Key } from '../keys/key-range.js';
 import { COORDINATOR_TIMES, type CoordinatorTimes } from '../moves/move-coordinator.js';
 import type { HostReport, Reports } from '../survey/reports.js';
-import { raiseGroupVersions } from './group-versions.js';
 import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
-
-/** Milliseconds for which a new directory waits for all its members, to raise its version to `REMOVALS_SINCE`. */
-const INITIAL_RAISE_TIMEOUT = 60_000;
-/** It waits for no absent member, because until the map has an id, no host can tell it from a second one. */
-const MAP_ID_WISH: VersionWish = { versions: [MAP_ID_SINCE], waitsForAbsent: false };
-const REMOVALS_WISH: VersionWish = { versions: [REMOVALS_SINCE], waitsForAbsent: true };
 
 export interface HostAgentOptions {
   readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups' | 'stopGroup'>;
@@ -78,7 +62,6 @@ export class HostAgent {
   /** Stays set until the host restarts. Otherwise this process could take over while the original restarts. */
   #duplicate: string | undefined;
   #running: Promise<void> | undefined;
-  #bootstrappedAt = Number.NEGATIVE_INFINITY;
   #confirmedAt = Number.NEGATIVE_INFINITY;
 
   constructor(options: HostAgentOptions) {
@@ -153,8 +136,6 @@ export class HostAgent {
     else this.#options.warn('removed', this.#removal);
     await note.record(map, this.#options.hasAppliedBootstrap());
     if (map.epoch === 0) {
-      this.#bootstrappedAt = this.#confirmedAt;
-      await this.#raiseVersion();
       await this.#createMap();
       return;
     }
@@ -163,8 +144,6 @@ export class HostAgent {
     if (this.#removal !== undefined) throw new RaftError('REMOVED', this.#removal);
     await this.#join(map);
     await this.#completeMap(map);
-    if (this.#confirmedAt - this.#bootstrappedAt < INITIAL_RAISE_TIMEOUT) await this.#raiseVersion(REMOVALS_WISH);
-    await raiseGroupVersions(host, map);
   }
 
   /**
@@ -223,7 +202,7 @@ export class HostAgent {
     const report = await fetchRegistered(map);
     if ('failure' in report || report.store !== (known.store ?? report.store)) return undefined;
     // The former address may still lead to this process. A copy of the data directory has the same store.
-    if (report.store === host.storeId && (report.address ?? host.address) === host.address) return undefined;
+    if (report.store === host.storeId && report.address === host.address) return undefined;
     return (
       `another ${host.id} runs at ${known.address} with the data directory that the service knows, so this one is ` +
       'refused. Stop it, or give it another id. To replace the other one, stop that and restart this one'
@@ -231,8 +210,8 @@ export class HostAgent {
   }
 
   /**
-   * Gives the map its id, and a new service its policy. The administrator of an older service raises the version and
-   * sets the policy, because that ends the way back to the older build.
+   * Gives the map its id, and a new service its policy. A service from before policies stays paused until its
+   * administrator sets one, so that an upgrade moves no replica.
    */
   async #completeMap(map: ShardMap): Promise<void> {
     const { directory, note, policy, clock } = this.#options;
@@ -243,9 +222,8 @@ export class HostAgent {
           policy: withDefaults<Partial<ShardPolicy>>({ automatic: true }, policy),
           unlessSet: true,
         });
-    } else if ((this.#ledDirectory?.clusterVersion ?? 0) >= MAP_ID_SINCE)
+    } else if (this.#ledDirectory !== undefined)
       await directory.change({ type: 'identify', id: drawHex128(() => clock.random()) });
-    else if (note.isNewService) await this.#raiseVersion();
   }
 
   get #ownDirectory(): RaftGroup | undefined {
@@ -259,19 +237,12 @@ export class HostAgent {
     return own?.isLeader === true ? own.configuration : undefined;
   }
 
-  /** Raises a new directory, if this host leads it. After a refusal, the next read of the map tries again. */
-  async #raiseVersion(wish = MAP_ID_WISH): Promise<void> {
-    const own = this.#ownDirectory;
-    const error = own?.isLeader === true ? await tryRaise(versionedGroup(own), wish) : undefined;
-    if (error !== undefined && !['CLUSTER_VERSION', 'CHANGE_IN_PROGRESS'].includes(error.code)) throw error;
-  }
-
   /** The leader of the directory creates the map, from its members and the stores that they are bound to. */
   async #createMap(): Promise<void> {
     const { directory, bootstrap } = this.#options;
     const configuration = this.#ledDirectory;
     if (configuration === undefined) return;
-    const { voters, clusterVersion } = configuration;
+    const { voters } = configuration;
     const hosts = voters.map(({ id, address }) => ({ id, address }));
     const change: HostsChange = {
       type: 'found',
@@ -282,7 +253,7 @@ export class HostAgent {
       isRestoring: bootstrap.isRestoring?.() === true || undefined,
     };
     const stores = Object.fromEntries(voters.flatMap(({ id, store }) => (store === undefined ? [] : [[id, store]])));
-    await directory.change(clusterVersion >= STORES_SINCE ? { type: 'withStores', change, stores } : change);
+    await directory.change({ type: 'withStores', change, stores });
   }
 
   /** A certificate alone makes no member, so a new host without a token waits for an administrator. */
@@ -304,15 +275,15 @@ export class HostAgent {
     const { host, directory, zone } = this.#options;
     const known = map.hosts[host.id];
     const change: HostsChange = { type: 'host', id: host.id, address: host.address, zone };
-    if (known?.store !== host.storeId && this.#takesStores(map))
-      await directory.change({ type: 'withStores', change, stores: { [host.id]: host.storeId } });
-    else if (known?.address !== host.address || known.zone !== zone) await directory.change(change);
-  }
-
-  /** Whether the directory records stores. A host without a replica of it infers that from other hosts' records. */
-  #takesStores({ hosts }: ShardMap): boolean {
-    const version = this.#ownDirectory?.configuration.clusterVersion ?? 0;
-    return version >= STORES_SINCE || Object.values(hosts).some(({ store }) => store !== undefined);
+    if (known?.store !== host.storeId)
+      try {
+        await directory.change({ type: 'withStores', change, stores: { [host.id]: host.storeId } });
+        return;
+      } catch (error) {
+        // A leader of 0.4.0 may be below the floor. It takes the host without its store, which a later attempt adds.
+        if (!(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION') throw error;
+      }
+    if (known?.address !== host.address || known.zone !== zone) await directory.change(change);
   }
 
   #isClosed(): boolean {

@@ -3,7 +3,7 @@ import { waitFor } from '@lolraft/raft-core/internal';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
-import type { LedGroups, MapServiceDeps, Survey } from '../directory/map-service.js';
+import type { MapServiceDeps, Survey } from '../directory/map-service.js';
 import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { Key } from '../keys/key-range.js';
@@ -138,14 +138,5 @@ export class HostReports implements MapServiceDeps {
     const app = this.#options.appOf(group);
     if (app === undefined) throw new GroupNotFoundError(group);
     return splitKey(app, by, sizes.of(app, host.group(group).status().appliedIndex) ?? Infinity, { clock, signal });
-  }
-
-  leads(): LedGroups {
-    const host = this.#options.running()?.host;
-    const led = [...(host?.groups.values() ?? [])].filter(({ isLeader }) => isLeader);
-    const prioritized = led.filter(({ configuration }) =>
-      configuration.voters.some(({ priority = 0 }) => priority > 0),
-    );
-    return { groups: led.map(({ id }) => id), prioritized: prioritized.map(({ id }) => id) };
   }
 }

@@ -2,6 +2,7 @@ import {
   groupId,
   type GroupOptions,
   type MemberOption,
+  type NewGroupOptions,
   type NodeId,
   RaftError,
   type RaftGroup,
@@ -142,7 +143,7 @@ export function hasShardedGroups(host: Pick<RaftHost, 'listGroups'>): boolean {
 export async function createReplica(
   host: Pick<RaftHost, 'createGroup'>,
   id: string,
-  options: GroupOptions,
+  options: GroupOptions & Pick<NewGroupOptions, 'clusterVersion'>,
   members: readonly MemberOption[] | undefined,
   replica = 0,
 ): Promise<void> {

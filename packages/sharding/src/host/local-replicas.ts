@@ -39,6 +39,8 @@ export interface LocalReplicasOptions {
   readonly standing: (map: ShardMap, group: string) => Promise<MoveStatus>;
   readonly members: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
   readonly recentMembers: (map: ShardMap, group: string) => Promise<readonly MemberStatus[]>;
+  /** The cluster version of the directory, as its leader has it now. */
+  readonly clusterVersion: () => Promise<number>;
   readonly onTrouble?: ((what: string, error: unknown) => void) | undefined;
 }
 
@@ -161,7 +163,9 @@ export class LocalReplicas {
     // After a lost disk, the group would refuse the replica until the member is renewed.
     if (members === undefined && group.hosts.includes(host.id) && (await this.#admits(id, replica, map)) === false)
       return;
-    await createReplica(host, id, groupOptions(id), members, replica);
+    // The version is read after the map, so a shard that a raise does not find in the map begins with the new one.
+    const clusterVersion = members === undefined ? 0 : await this.#options.clusterVersion();
+    await createReplica(host, id, { ...groupOptions(id), clusterVersion }, members, replica);
   }
 
   async #restart({ id, replica = 0 }: HostedGroup, map: ShardMap): Promise<void> {

@@ -377,6 +377,7 @@ export class ShardRuntime implements AsyncDisposable {
       host,
       onTrouble,
       groupOptions: this.storedGroups,
+      clusterVersion: () => directory.clusterVersion(),
       ownStanding: (group) => this.#apps.get(group)?.holdings.standing(),
       standing: (map, group) => new GroupOrders(groups, map).standing(group),
       members: async (map, group) =>

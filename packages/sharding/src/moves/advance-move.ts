@@ -70,7 +70,7 @@ export async function advanceMove(move: Move, { orders, change, signal }: MoveDe
 
 /**
  * Ends a cancelled move by its source alone, because its target may never respond again. The target deletes its copy
- * later: see `statusAfterSweep`. Hosts with an older build would not do that, so the map must have an id.
+ * later: see `statusAfterSweep`.
  */
 export async function endCancelledMove({ id, source }: Move, { orders, change, signal }: MoveDeps): Promise<void> {
   await statusAfterSweep(id, source, orders, signal);

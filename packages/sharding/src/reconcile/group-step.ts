@@ -1,5 +1,5 @@
 import { type MemberChange, type MemberStatus, nodeId } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from '@lolraft/raft-core/internal';
+import { hostOfReplica, numberOfReplica, replicaId } from '@lolraft/raft-core/internal';
 import type { MapChange } from '../directory/changes.js';
 import { sameIds, withMembers } from '../directory/group-records.js';
 import { groupOf, hostsOf, replicaNumberOf, type ShardGroup } from '../directory/shard-map.js';
@@ -99,9 +99,6 @@ function placementStep(view: ServiceView, id: string, group: ShardGroup, state: 
   });
   if (arriving.length + leaving.length === 0 || (view.map.id === undefined && sameIds(voters, wanted)))
     return { type: 'map', change: { type: 'placed', group: id, hosts: wanted } };
-  // The host of its leader raises the version: see `raiseGroupVersions`.
-  if (state.clusterVersion < REPLICA_IDS_SINCE && arriving.some((host) => replicaNumberOf(group, host) > 0))
-    return undefined;
   const additions = arriving.map((host): MemberChange => {
     const member = replicaId(nodeId(host), replicaNumberOf(group, host));
     if (members.some((each) => each.id === member)) return { type: 'promote', id: member };

@@ -111,7 +111,7 @@ async function compareWith(client: RaftClient, address: string, options: Compare
         await callRecovery(client, address, 'Learn', map, SURVEY_TIMEOUT_MS);
     }
   } catch (error) {
-    // The other host is down or has an older build, or this host is closing.
+    // The other host is down or runs without shards, or this host is closing.
     if (!(error instanceof RaftError)) throw error;
   }
 }

@@ -2,7 +2,7 @@ import type { Configuration } from '@lolraft/raft-core';
 import { hostOfReplica, numberOfReplica, membersOf } from '@lolraft/raft-core/internal';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { groupOf, hostsOf, type ShardGroup, type ShardMap } from '../directory/shard-map.js';
-import { encodeOrder, RECOVERY_SINCE } from '../group/orders.js';
+import { encodeOrder } from '../group/orders.js';
 import { EPOCH_GAP } from './recover.js';
 
 /** The only host of a cluster that is made of one data directory. */
@@ -15,23 +15,19 @@ export interface ForkedHost {
 }
 
 /**
- * The last command of each group of such a cluster, and the cluster version that these need.
+ * The last command of each group of such a cluster.
  *
  * - The map gets a new id and loses all other hosts. Otherwise hosts and clients would take the two clusters for one,
  *   and the old one may still run.
  * - Each shard is halted until `settleFork`, because the logs may end at different points of a move.
  * @param id Random.
  */
-export function forkCommands(
-  map: ShardMap,
-  host: ForkedHost,
-  id: string,
-): { commands: Map<string, Uint8Array>; clusterVersion: number } {
+export function forkCommands(map: ShardMap, host: ForkedHost, id: string): Map<string, Uint8Array> {
   const halt = encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop: [], isForced: true });
   const shards = [...host.groups.keys()].filter((group) => group !== DIRECTORY);
   const commands = new Map(shards.map((group) => [group, halt]));
   commands.set(DIRECTORY, directoryCodec.command.encode({ type: 'recover', map: forkMap(map, host, id) }));
-  return { commands, clusterVersion: RECOVERY_SINCE };
+  return commands;
 }
 
 function forkMap(map: ShardMap, host: ForkedHost, id: string): ShardMap {

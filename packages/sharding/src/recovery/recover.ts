@@ -13,17 +13,18 @@ import {
   InvalidArgumentError,
   type NodeId,
   nodeId,
+  RaftError,
   systemClock,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica, onAbort, replicaId, waitFor } from '@lolraft/raft-core/internal';
+import { numberOfReplica, onAbort, replicaId, waitFor } from '@lolraft/raft-core/internal';
 import type { DirectoryClientOptions } from '../client/directory-client.js';
 import { GroupClients } from '../client/group-clients.js';
 import { GroupOrders } from '../client/group-orders.js';
 import { STALE } from '../directory/change-map.js';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { epochOfGroup, groupOf, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
-import { encodeOrder, RECOVERY_SINCE, type RecoveryRecord, type MoveStatus } from '../group/orders.js';
+import { encodeOrder, type RecoveryRecord, type MoveStatus } from '../group/orders.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { KeySet } from '../keys/key-set.js';
 import { amendMap } from './amend-map.js';
@@ -91,6 +92,9 @@ export async function recover(
   } catch (error) {
     // Callers of `ShardAdmin` know one code for all refusals.
     if (error instanceof AppError && error.appCode === RECOVERY_REFUSED) refuse(error.message);
+    // Only a leader of 0.3.0 or 0.4.0 can be below the floor.
+    if (error instanceof RaftError && error.code === 'CLUSTER_VERSION')
+      refuse(`${error.message}. Upgrade the surviving hosts, and repeat the recovery`);
     throw error;
   } finally {
     stopListening();
@@ -278,24 +282,10 @@ class Recovery {
   }
 
   async #halt(losses: Losses, id: string): Promise<MoveStatus> {
-    await this.#raiseVersion(losses, id);
     const orders = new GroupOrders(this.#deps.groups, this.#routes(losses));
     const status = await orders.give(id, { type: 'halt', move: highestEpoch(losses) + 1, drop: [] });
     if (status.halted === undefined) throw new AppError(STALE, `group ${id} has begun another move: try again`);
     return status;
-  }
-
-  /** The version goes up only while all members are connected, so the lost ones are removed first. */
-  #raiseVersion(losses: Losses, id: string): Promise<void> {
-    const isGone = (host: string, store: string | undefined): boolean =>
-      losses.lost.includes(host) && !losses.hosts.some((each) => each.id === host && each.store === store);
-    return this.#deps.groups.call(id, this.#routes(losses), async (client) => {
-      const { clusterVersion, membership } = await client.status();
-      if (clusterVersion >= RECOVERY_SINCE) return;
-      const gone = membership.members.filter((member) => isGone(hostOfReplica(member.id), member.store));
-      if (gone.length > 0) await client.changeMembership(gone.map((member) => ({ type: 'remove', id: member.id })));
-      await client.raiseClusterVersion(RECOVERY_SINCE);
-    });
   }
 
   /** @param commandOf Gets the id of the only member, and the record that the command is to store. */
@@ -307,7 +297,8 @@ class Recovery {
     const { id: group, newest, members: removed } = loss;
     const host = newest?.host ?? hostForEmpty(losses, group);
     const replica = highestEpoch(losses) + EPOCH_GAP;
-    const from = newest === undefined ? { replica } : { lastIndex: newest.lastIndex, lastTerm: newest.lastTerm };
+    const empty = { replica, clusterVersion: serviceVersion(losses) };
+    const from = newest === undefined ? empty : { lastIndex: newest.lastIndex, lastTerm: newest.lastTerm };
     const replicas = losses.hosts.flatMap((each) => each.replicas);
     const terms = replicas.filter((each) => newest === undefined || each.group === group).map(({ term }) => term);
     this.#id ??= highestEpoch(losses) + 1;
@@ -385,7 +376,6 @@ class Recovery {
     if (directory.hasMajority) {
       // Later replicas get epochs as their numbers, which must be above that of an empty replica.
       map = completed({ ...map, epoch: highestEpoch(losses) + 1 });
-      await this.#raiseVersion(losses, DIRECTORY);
       return this.#deps.groups.call(DIRECTORY, this.#routes(losses), (client) => amendMap(client, losses.map, map));
     }
     const generation = await this.#beginGeneration(losses);
@@ -432,6 +422,14 @@ class Recovery {
 
 function directoryOf({ groups }: Losses): GroupLoss {
   return groups.find(({ id }) => id === DIRECTORY) as GroupLoss;
+}
+
+/** The cluster version of the directory. Without a survivor of that, the lowest of any shard. */
+function serviceVersion(losses: Losses): number | undefined {
+  const directory = directoryOf(losses);
+  const groups = directory.newest === undefined ? losses.groups : [directory];
+  const versions = groups.flatMap(({ newest }) => newest?.configuration.clusterVersion ?? []);
+  return versions.length === 0 ? undefined : Math.min(...versions);
 }
 
 /** The shards that have a survivor but no majority. */

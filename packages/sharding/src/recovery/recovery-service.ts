@@ -46,10 +46,17 @@ export interface ReplicaState extends InspectedReplica {
   readonly lastMove: number;
 }
 
+interface EmptyReplica {
+  /** Its minimum number. */
+  readonly replica: number;
+  /** That of the service, which the host's own groups may not show. */
+  readonly clusterVersion?: number | undefined;
+}
+
 export interface ForceRequest {
   readonly group: string;
-  /** The end of the surviving log, or the minimum number of a new, empty replica. */
-  readonly from: Pick<ReplicaState, 'lastTerm' | 'lastIndex'> | { readonly replica: number };
+  /** The end of the surviving log, or a new, empty replica. */
+  readonly from: Pick<ReplicaState, 'lastTerm' | 'lastIndex'> | EmptyReplica;
   readonly term: number;
   readonly removed: readonly NodeId[];
   /** The first command after the old log, in base64. */
@@ -134,7 +141,7 @@ async function inspect({ running, zone, shardApp, directoryApp }: RecoveryDeps):
 
 async function force(deps: RecoveryDeps, { group, from, term, removed, command }: ForceRequest): Promise<void> {
   const { host } = deps.running();
-  const end = 'replica' in from ? await createEmpty(deps, group, from.replica) : from;
+  const end = 'replica' in from ? await createEmpty(deps, group, from) : from;
   const commands = [Buffer.from(command, 'base64')];
   const recovery = { ...end, term, removed, commands };
   await host.recoverGroup(group, recovery);
@@ -144,7 +151,7 @@ async function force(deps: RecoveryDeps, { group, from, term, removed, command }
 async function createEmpty(
   { running, groupOptions }: RecoveryDeps,
   group: string,
-  minReplica: number,
+  { replica: minReplica, clusterVersion = 0 }: EmptyReplica,
 ): Promise<Pick<ReplicaState, 'lastTerm' | 'lastIndex'>> {
   const { host } = running();
   if (host.listGroups().some(({ id }) => id === group)) {
@@ -159,7 +166,7 @@ async function createEmpty(
   // The store does not say which number it has had last, and that may be far ahead.
   for (let replica = minReplica, step = 1; ; replica += step, step *= 2)
     try {
-      await host.createGroup(group, { ...groupOptions(group), initial: 'existing', replica });
+      await host.createGroup(group, { ...groupOptions(group), initial: 'existing', replica, clusterVersion });
       return { lastTerm: 0, lastIndex: 0 };
     } catch (error) {
       // An interrupted recovery has used this number.

@@ -38,7 +38,7 @@ export class RelayedConnection implements ClientConnection {
 
   /**
    * Takes over the connection to the relay, and closes it on failure.
-   * @throws {RaftError} if the relay cannot reach the address, or has an older build.
+   * @throws {RaftError} if the relay cannot reach the address.
    */
   static async open(
     relay: ClientConnection,

@@ -12,6 +12,8 @@ import {
   warningOf,
   backupSummary,
   clockProblems,
+  type GatedFix,
+  versionProblems,
 } from '@lolraft/raft-client/internal';
 import type { MembershipStatus } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
@@ -24,11 +26,15 @@ import { ServiceView } from './service-view.js';
 import { MAX_MOVE_STALL, type Stalled } from './stalled-transfers.js';
 import { reportedProblems } from './replica-problems.js';
 
-/** @param stalled From the earlier surveys of a host. */
+/**
+ * @param stalled From the earlier surveys of a host.
+ * @param fixes For tests: see `versionProblems`.
+ */
 export function findingsOf(
   view: ServiceView,
   health: ServiceHealth,
   stalled: Stalled = { moves: [], loads: [] },
+  fixes?: readonly GatedFix[],
 ): Findings {
   const { map, reports } = view;
   const unconverted = unconvertedProblem(map, view.leader(map.first)?.leadership?.membership);
@@ -38,15 +44,16 @@ export function findingsOf(
   );
   const inContact = new ServiceView(map, reports, { needsContact: true });
   const quorums = [...new Set([...usedGroups(health), ...targets])].map((group) => quorumOf(inContact, group));
+  const versions = health.groups.flatMap(({ id }) => view.leader(id)?.leadership?.clusterVersion ?? []);
   const problems = [
     ...diagnoseShards(health),
-    // Builds before 0.3 send these as warnings.
-    ...stalled.loads.map((problem): Problem => ({ ...problem, severity: 'error' })),
+    ...stalled.loads,
     ...health.hosts.flatMap(({ id }) => replicaProblems(view, id)),
     ...connectionProblems(quorums),
     ...drainProblems(view, health),
     ...stallProblems(stalled.moves),
     ...(unconverted === undefined ? [] : [unconverted]),
+    ...versionProblems(Math.min(...versions), fixes),
   ];
   const hosts = health.hosts.flatMap(({ id }) => view.host(id) ?? []);
   problems.push(...clockProblems(new Map(hosts.map(({ id, clock }) => [id, clock])), problems));

@@ -1,6 +1,6 @@
-import { diskHangs, isLoading, unreachedPeers, type Problem } from '@lolraft/raft-client/internal';
+import { isLoading, unreachedPeers, type Problem } from '@lolraft/raft-client/internal';
 import type { MembershipStatus, NodeStatus } from '@lolraft/raft-core';
-import type { Grounds, Offset } from '@lolraft/raft-core/internal';
+import type { FailedCheck, Grounds, Offset } from '@lolraft/raft-core/internal';
 import type { MoveStatus } from '../group/orders.js';
 
 /** The memory that the shards of a host may take together, in bytes. */
@@ -15,10 +15,10 @@ export interface HostQuota {
 /** A host's report of its actual state. */
 export interface HostReport {
   readonly id: string;
-  /** The id of its data directory. Undefined if the host has an older build, and no replica. */
-  readonly store: string | undefined;
-  /** The address that the process states as its own. Absent if the host has an older build. */
-  readonly address?: string | undefined;
+  /** The id of its data directory. */
+  readonly store: string;
+  /** The address that the process states as its own. */
+  readonly address: string;
   /** A readable reason why the host does not follow the map. */
   readonly problem?: string | undefined;
   /** The id of the map that it follows. */
@@ -29,11 +29,10 @@ export interface HostReport {
   readonly isExcluded?: boolean | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
-  /** From the host option `problems`. Absent if the host has an older build. */
-  readonly failedChecks?: NodeStatus['problems'];
+  /** From the host option `problems`. */
+  readonly failedChecks: readonly FailedCheck[];
   readonly replicas: readonly ReplicaReport[];
-  /** This field and the following ones are absent on a host with a build before 0.3. */
-  readonly replicaProblems?: readonly ReplicaProblem[] | undefined;
+  readonly replicaProblems: readonly ReplicaProblem[];
   readonly backup?: NodeStatus['backup'];
   readonly date?: NodeStatus['date'];
   /** The offset of that date. The host that makes the survey adds it. */
@@ -53,18 +52,16 @@ export interface ReplicaReport {
   readonly failure?: string | undefined;
   /** Why the replica applies nothing until it gets another replica's snapshot. It still votes. */
   readonly stateProblem?: string | undefined;
-  /** How the replica differs from others, even if it still serves. Absent on a host with an older build. */
+  /** How the replica differs from others, even if it still serves. */
   readonly divergence?: string | undefined;
   /** Whether it is fetching or installing a snapshot. */
   readonly isLoading?: boolean | undefined;
   /** What is left of the snapshot that it is fetching. */
   readonly unfetchedBytes?: number | undefined;
-  /** Whether it knows no leader, or has no connection to it. Absent on a host with an older build. */
+  /** Whether it knows no leader, or has no connection to it. */
   readonly lacksLeader?: boolean | undefined;
-  /** The hosts of the voters to which it has no connection, if any. Absent on a host with an older build. */
+  /** The hosts of the voters to which it has no connection, if any. */
   readonly unreached?: readonly string[] | undefined;
-  /** Whether a write has been pending for seconds. Absent on a host with an older build. */
-  readonly diskHangs?: boolean | undefined;
   readonly term: number;
   /** 0 for a replica that has got nothing from a leader yet. */
   readonly lastIndex: number;
@@ -73,7 +70,7 @@ export interface ReplicaReport {
   readonly bytes: number | undefined;
   /** Commands and queries that it has served since its start. */
   readonly calls: number;
-  /** Undefined for the directory, and on a host with an older build. */
+  /** Undefined for the directory. */
   readonly standing?: MoveStatus | undefined;
   /** Set only on a leader. */
   readonly leadership?: GroupState | undefined;
@@ -88,7 +85,7 @@ export interface GroupState {
 /** The reports by host id. A host that does not respond has a readable reason instead. */
 export type Reports = Readonly<Record<string, HostReport | ({ readonly failure: string } & Grounds)>>;
 
-/** The part of a report that every build can give. */
+/** The part of a report that the status of the replica gives. */
 export function replicaReport(status: NodeStatus): ReplicaReport {
   const { group, id, failure, term, lastIndex, appliedIndex, snapshot, membership, clusterVersion, role } = status;
   const leadership = role === 'leader' ? { membership, clusterVersion } : undefined;
@@ -103,7 +100,6 @@ export function replicaReport(status: NodeStatus): ReplicaReport {
       snapshot.activity === 'fetching' && snapshot.total > 0 ? snapshot.total - snapshot.received : undefined,
     lacksLeader,
     unreached: unreached.length > 0 ? unreached : undefined,
-    diskHangs: diskHangs(status) || undefined,
     divergence: status.divergence?.message,
   };
   return { group, id, failure, ...state, term, lastIndex, appliedIndex, bytes: snapshot.size, calls: 0, leadership };

@@ -121,7 +121,7 @@ export class ServiceView {
     const report = this.host(host);
     if (report === undefined) return 'its host is down';
     const member = this.#member(group, host);
-    if (member?.store !== undefined && member.store !== (report.store ?? member.store)) return NO_DATA.otherStore;
+    if (member?.store !== undefined && member.store !== report.store) return NO_DATA.otherStore;
     const replica = this.replica(group, host);
     if (replica === undefined || replica.id !== (member?.id ?? replica.id)) return NO_DATA.missing;
     if (replica.failure !== undefined) return `it has stopped: ${replica.failure}`;

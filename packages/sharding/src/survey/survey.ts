@@ -1,11 +1,9 @@
-import { MethodNotFoundError, RaftError } from '@lolraft/raft-core';
 import { isRemoteFailure, measureClock } from '@lolraft/raft-client/internal';
 import { groundsOf } from '@lolraft/raft-core/internal';
 import type { GroupClients } from '../client/group-clients.js';
 import { fetchReport } from '../directory/map-service.js';
-import { hostsOf, type ShardMap } from '../directory/shard-map.js';
-import { GROUP_ELSEWHERE } from '../group/not-here.js';
-import { type HostReport, replicaReport, type Reports } from './reports.js';
+import type { ShardMap } from '../directory/shard-map.js';
+import type { HostReport, Reports } from './reports.js';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
 /** Fetches the reports of all hosts in parallel. @throws {RaftError} only if the caller is not authorized. */
@@ -33,29 +31,8 @@ export async function surveyHost(
   }
 }
 
-async function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<HostReport> {
+function reportOf(id: string, map: ShardMap, groups: Pick<GroupClients, 'call'>): Promise<HostReport> {
   const address = map.hosts[id]?.address ?? '';
   const [anyGroup = ''] = map.directory === undefined ? Object.keys(map.groups) : [map.directory];
-  try {
-    return await groups.call(anyGroup, map, (client) => fetchReport(client, address, SURVEY_TIMEOUT_MS));
-  } catch (error) {
-    if (!(error instanceof MethodNotFoundError)) throw error;
-  }
-  // The host has an older build, which reports on one group at a time.
-  const placed = Object.entries(map.groups).filter(([, group]) => hostsOf(group).includes(id));
-  const found = await Promise.all(
-    placed.map(async ([group]) => {
-      try {
-        return [await groups.call(group, map, (client) => client.status(address, { timeout: SURVEY_TIMEOUT_MS }))];
-      } catch (error) {
-        if (error instanceof RaftError && GROUP_ELSEWHERE.has(error.code)) return [];
-        throw error;
-      }
-    }),
-  );
-  const statuses = found.flat();
-  const isDiskFull = statuses.some(({ disk }) => disk?.state === 'full');
-  // Such a host knows only the size of its snapshot, if it has one.
-  const replicas = statuses.map(replicaReport).map((each) => (each.bytes === 0 ? { ...each, bytes: undefined } : each));
-  return { id, store: statuses[0]?.storeId, isDiskFull, replicas };
+  return groups.call(anyGroup, map, (client) => fetchReport(client, address, SURVEY_TIMEOUT_MS));
 }

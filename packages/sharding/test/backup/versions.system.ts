@@ -1,4 +1,5 @@
 import { systemClock } from '@lolraft/raft-core';
+import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { hostShardedApp } from '../../src/declared/index.js';
 import { sharded1, version2 } from '../declared/support/bank.js';
@@ -50,8 +51,11 @@ describe('a backup of shards whose migration has failed in some', function () {
       await Promise.all(owners.map(use));
       await cluster.service.untilMap('it is split', ({ cuts, moves }) => cuts?.length === 0 && moves.length === 0);
       expect(await client.status()).to.include({ timers: 4, version: 1 });
-      const groups = () => [...cluster.service.node('h1').host.groups.values()].filter(({ id }) => id !== 'directory');
-      await cluster.service.until(() => groups().every((group) => group.status().clusterVersion === 10), 'version 10');
+      const groups = () => [...cluster.service.node('h1').host.groups.values()];
+      await cluster.service.until(
+        () => groups().every((group) => group.status().clusterVersion === CLUSTER_VERSION_MAX),
+        'the highest version',
+      );
       await cluster.deploy(version2());
       for (const owner of owners) expect(await client.queries.cents(owner), owner).to.equal(500);
     });

@@ -105,7 +105,7 @@ describe('a piece of a move', function () {
     expect(moving.to.state.get('n')).to.equal('a'.repeat(3_000));
   });
 
-  it('is checked by the app before its last fragment enters the log, which needs the cluster version', async () => {
+  it('is checked by the app before its last fragment enters the log', async () => {
     const moving = new Move(1_000);
     moving.put('n', 'v'.repeat(3_000));
     await moving.copyRound(0);
@@ -119,7 +119,6 @@ describe('a piece of a move', function () {
     const payloads = [{ type: 'come', move, range } as const].map((order) => encodeOrder(order));
     payloads.push(...moving.sentOrders.map(([order, bytes]) => encodeOrder(order, bytes)));
     const last = payloads.pop() ?? new Uint8Array();
-    expect(() => app.validate(last, { clusterVersion: 4 })).to.throw('cluster version 5');
     expect(() => app.prepareEntry?.(last)).to.throw('earlier fragments');
     await app.apply(payloads.map((payload, i) => ({ index: i + 1, term: 1, time: 0, payload })));
     expect(() => app.prepareEntry?.(last)).to.throw('the app refuses');

@@ -39,21 +39,6 @@ describe('the formats of the map of shards', () => {
     }
   });
 
-  it('have no stores before cluster version 4', () => {
-    expect(refusal(fixture(4).changes[0], 3)).to.equal('CLUSTER_VERSION');
-  });
-
-  it('have no id, policy, members or automatic splits before cluster version 5', () => {
-    const added = fixture(5).changes.filter(({ type }) => ['identify', 'configure', 'members', 'split'].includes(type));
-    expect(new Set(added.map((change) => refusal(change, 4)))).to.deep.equal(new Set(['CLUSTER_VERSION']));
-  });
-
-  it('have no tombstone of a learner, and keep no split, before cluster version 5', () => {
-    const tombstone = { type: 'tombstone', group: 'main', host: 'h9', expected: 1 } as const;
-    for (const change of [tombstone, { type: 'keepSplit', at: 'm' } as const])
-      expect([refusal(change, 4), refusal(change, 5)]).to.deep.equal(['CLUSTER_VERSION', undefined]);
-  });
-
   it('have no command with a wrong or missing field, and a replica goes on after one that is in its log', async () => {
     const wrong = [undefined, null, 1.5, {}, [[]]];
     for (const change of [1, 4, 5].flatMap((version) => fixture(version).changes))

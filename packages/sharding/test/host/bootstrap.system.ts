@@ -59,41 +59,28 @@ describe('the bootstrap of a shard', function () {
     await hosts.until(() => (hosts.replica('h3', newer)?.consensusState.commitIndex ?? 0) > 0, 'h3 follows or leads');
   });
 
-  it('has no record while a member of the directory is of a released build, and one after its upgrade', async () => {
+  it('has no record under a leader of 0.4.0, which takes a new host, and one after the upgrade', async () => {
     await using hosts = new Hosts(THREE);
-    await Promise.all([hosts.start(['h1', 'h2']), hosts.start(['h3'], { build: RELEASED })]);
-    const older = await hosts.split('m', THREE);
-    expect(JSON.stringify(await hosts.admin.map())).not.to.include('store');
-    await hosts.stop('h3');
-    await hosts.start(['h3']);
-    await hosts.untilMap('has stores', hasStores);
+    await hosts.start(THREE, { build: RELEASED });
     await hosts.start(['h4']);
+    const older = await hosts.split('m', ['h2', 'h3', 'h4']);
+    expect(JSON.stringify(await hosts.admin.map())).not.to.include('store');
+    await hosts.stop(...THREE);
+    await hosts.start(THREE);
+    await hosts.untilMap('has stores', hasStores);
     const newer = await hosts.split('t', ['h2', 'h3', 'h4']);
     const { groups } = await hosts.admin.map();
     expect(groups[older]?.founders.filter(({ initialStore }) => initialStore !== undefined)).to.have.length(0);
     expect(groups[newer]?.founders.filter(({ initialStore }) => initialStore !== undefined)).to.have.length(3);
-  });
-
-  it('lets an upgraded service downgrade, and has records once the version is raised', async () => {
-    await using hosts = new Hosts(THREE);
-    await hosts.start(THREE, { build: RELEASED });
-    await hosts.admin.founded();
-    await hosts.stop(...THREE);
-    await hosts.start(THREE);
-    await hosts.split('m', THREE);
-    const directory = await leaderOf(hosts, 'directory');
-    expect(directory.consensusState.configuration.clusterVersion).to.equal(1);
-    await directory.raiseClusterVersion(4);
-    await hosts.untilMap('has stores', hasStores);
-    const group = await hosts.split('t', THREE);
-    expect((await hosts.admin.map()).groups[group]?.founders).to.deep.equal(await hosts.record());
+    for (const group of ['directory', newer])
+      expect(hosts.replica('h2', group)?.configuration.clusterVersion, group).to.equal(10);
   });
 });
 
 describe('a split without a bootstrap record, while a host of the new group is dead', function () {
   this.timeout(120_000);
 
-  /** A service that is upgraded but not raised, so that its map has no stores. Its new group waits for h4. */
+  /** A service that is upgraded without h4, so that its map lacks that store. Its new group waits for h4. */
   async function blocked(): Promise<Hosts> {
     const hosts = new Hosts(THREE);
     await hosts.start([...THREE, 'h4'], { build: RELEASED });
@@ -126,11 +113,10 @@ describe('a split without a bootstrap record, while a host of the new group is d
     expect(await hosts.get('z')).to.equal('kept');
   });
 
-  it('ends if it is cancelled, once the directory is raised to version 5', async () => {
+  it('ends if it is cancelled', async () => {
     await using hosts = await blocked();
     const [move] = (await hosts.admin.map()).moves;
     await hosts.directory('h1').change({ type: 'step', move: move?.id ?? 0, phase: 'cancel' });
-    await (await leaderOf(hosts, 'directory')).raiseClusterVersion(5);
     await hosts.untilMap('has no move', ({ moves }) => moves.length === 0);
     expect(await hosts.get('z')).to.equal('kept');
   });

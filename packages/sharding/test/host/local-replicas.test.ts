@@ -63,6 +63,7 @@ async function done(map: ShardMap, present: Record<string, Replica>, leaders: Le
     standing: async () => ({ last, held, isUnswept: false }),
     members: async () => members as never,
     recentMembers: async () => members as never,
+    clusterVersion: async () => 10,
     onTrouble: (what, error) => actions.push(`${what}: ${String(error)}`),
   });
   replicas.follow(map);

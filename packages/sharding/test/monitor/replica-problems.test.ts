@@ -96,3 +96,22 @@ describe('a host that gives no report', () => {
       expect(findingsOf(view, healthOf(view)).problems[0]).to.include({ kind, command, subject: 'h3' });
     });
 });
+
+describe('a fix that waits for a raise', () => {
+  it('gives one warning if any group is below its version', () => {
+    const problemsWith = (low: readonly string[]): readonly Problem[] => {
+      const change = (report: HostReport): HostReport => ({
+        ...report,
+        replicas: report.replicas.map(({ leadership, ...replica }) => ({
+          ...replica,
+          leadership: leadership && { ...leadership, clusterVersion: low.includes(replica.group) ? 10 : 11 },
+        })),
+      });
+      const view = viewOf(mapOf(3), { change });
+      return findingsOf(view, healthOf(view), undefined, [{ since: 11, text: 'a fix' }]).problems;
+    };
+    expect(problemsWith([])).to.deep.equal([]);
+    for (const low of [['main'], ['main', 'directory']])
+      expect(problemsWith(low).map(({ kind, detail }) => [kind, detail])).to.deep.equal([['clusterVersion', 'a fix']]);
+  });
+});

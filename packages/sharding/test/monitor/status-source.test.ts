@@ -1,3 +1,4 @@
+import type { NodeStatus } from '@lolraft/raft-core';
 import { type ClusterReport, failsStatus, mayFail, type StatusSource } from '@lolraft/raft-client/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -7,7 +8,8 @@ import { StalledTransfers } from '../../src/survey/stalled-transfers.js';
 import { shardStatusSource, type ShardStatusOptions } from '../../src/monitor/status-source.js';
 import { NO_HOSTS_KNOWN } from '../../src/monitor/status-without-map.js';
 import { healthOf } from '../../src/survey/health.js';
-import type { HostReport, ReplicaReport } from '../../src/survey/reports.js';
+import { collectProblems } from '../../src/survey/replica-problems.js';
+import type { HostReport, ReplicaProblem, ReplicaReport } from '../../src/survey/reports.js';
 import { Hosts } from '../support/hosts.js';
 import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports.js';
 import { MapService } from '../support/service.js';
@@ -41,6 +43,15 @@ const onHost = (id: string, fields: Partial<ReplicaReport>): Facts => ({
   change: (report): HostReport =>
     report.id === id ? { ...report, replicas: report.replicas.map((each) => ({ ...each, ...fields })) } : report,
 });
+/** Each replica of the host has this in its status. */
+const withFault = (id: string, fault: object): Facts => ({
+  change: (report): HostReport => {
+    const replicaProblems: ReplicaProblem[] = [];
+    for (const { group } of report.id === id ? report.replicas : [])
+      collectProblems(replicaProblems, id, { id, group, snapshot: {}, ...fault } as unknown as NodeStatus);
+    return { ...report, replicaProblems };
+  },
+});
 
 describe('the status page of a sharded service', () => {
   it('has a problem for each fault of a host, and without a map', async () => {
@@ -49,7 +60,7 @@ describe('the status page of a sharded service', () => {
     expect(await problemsOf({ change: (report) => ({ ...report, isDiskFull: true }) })).to.include(
       'the disk of h2 is full',
     );
-    expect(await problemsOf(onHost('h2', { divergence: 'at 7' }))).to.deep.equal([
+    expect(await problemsOf(withFault('h2', { divergence: { message: 'at 7' } }))).to.deep.equal([
       'replicas differ on h2, in main, directory',
     ]);
     expect(await problemsOf(onHost('h1', { appliedIndex: 20_000 }))).to.include('h3 is far behind the leader');
@@ -81,8 +92,9 @@ describe('the status page of a sharded service', () => {
     expect(await resultOf({})).to.deep.equal([1, false]);
     expect(await resultOf({ down: ['h4'] }), 'it has no replica').to.deep.equal([1, true]);
     expect(await resultOf(onHost('h2', { unreached: ['h3'] }))).to.deep.equal([0, true]);
-    for (const fault of ['diskHangs', 'isLoading', 'lacksLeader'])
-      expect(await resultOf(onHost('h2', { [fault]: true })), fault).to.deep.equal([0, true]);
+    expect(await resultOf(onHost('h2', { lacksLeader: true }))).to.deep.equal([0, true]);
+    for (const fault of [{ disk: { state: 'slow', oldest: 6_000 } }, { snapshot: { activity: 'installing' } }])
+      expect(await resultOf(withFault('h2', fault)), JSON.stringify(fault)).to.deep.equal([0, true]);
     expect(await resultOf({ change: (report) => ({ ...report, isDiskFull: true }) })).to.deep.equal([0, true]);
   });
 

@@ -9,8 +9,8 @@ const THREE = ['h1', 'h2', 'h3'];
 const placed = (map: ShardMap, ...hosts: string[]): ShardMap => changed(map, { type: 'place', group: 'main', hosts });
 
 /** The next step for `main`, as a text. A change of the map is applied, and its record is given. */
-function step(map: ShardMap, members: readonly string[], facts: Facts = {}, version = 5, mayRepair = true): unknown {
-  const next = nextGroupStep(viewOf(map, facts), 'main', stateOf(members, version), () => mayRepair);
+function step(map: ShardMap, members: readonly string[], facts: Facts = {}, mayRepair = true): unknown {
+  const next = nextGroupStep(viewOf(map, facts), 'main', stateOf(members), () => mayRepair);
   if (next?.type === 'members') return next.changes.map(({ type, id }) => `${type} ${id}`).join(', ');
   if (next === undefined) return undefined;
   const { founders: _, ...record } = changed(map, next.change).groups['main'] ?? expect.fail('main is gone');
@@ -43,11 +43,10 @@ describe('the next step for a group', () => {
     expect(step(cancelled, ['h1', 'h2', 'h4'])).to.deep.equal({ hosts: ['h1', 'h2', 'h4'], left: ['h3'] });
   });
 
-  it('returns to a host under a new id, once the version is raised', () => {
+  it('returns to a host under a new id', () => {
     const back = placed(finished(moving), ...THREE);
     const members = ['h1', 'h2', 'h4'];
     expect(step(back, members)).to.equal(`add h3.${back.epoch}, remove h4`);
-    expect(step(back, members, {}, 1)).to.equal(undefined);
   });
 
   it('gives a new id to a wanted host whose replica was removed externally', () => {
@@ -68,7 +67,7 @@ describe('the next step for a group', () => {
           : report,
     });
     expect(step(map, THREE, withDisk(0))).to.equal('renew h3');
-    expect(step(map, THREE, withDisk(0), 5, false), 'while it is paused').to.equal(undefined);
+    expect(step(map, THREE, withDisk(0), false), 'while it is paused').to.equal(undefined);
     expect(step(map, THREE, withDisk(7))).to.equal(undefined);
     expect(step(map, ['h1', 'h2', 'h3?']), 'after an interrupted renewal').to.equal('promote h3');
   });

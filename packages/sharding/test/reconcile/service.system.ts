@@ -216,20 +216,17 @@ describe('a host', function () {
 describe('a service of a released build', function () {
   this.timeout(120_000);
 
-  it('gets an id when its version is raised, and is automatic only once that is switched on', async () => {
+  it('gets an id by its upgrade, and is automatic only once that is switched on', async () => {
     await using hosts = new Hosts(THREE);
     await hosts.start(THREE, { build: RELEASED });
     await hosts.admin.founded();
     await hosts.stop(...THREE);
     await hosts.start(THREE);
-    expect((await failureOf(hosts.admin.configure({ automatic: true }))).code).to.equal('CLUSTER_VERSION');
-    await using client = new RaftClient({
-      ...hosts.connection('h1'),
-      group: 'directory',
-    });
-    await hosts.until(() => client.raiseClusterVersion(5).catch(() => false), 'the version is raised');
-    expect((await hosts.untilMap('has an id', ({ id }) => id !== undefined)).policy).to.equal(undefined);
+    await hosts.untilMap('has an id', ({ id }) => id !== undefined);
     await hosts.start(['h4']);
+    // The hosts follow the map several times during a split.
+    await hosts.split('m', ['h2', 'h3', 'h4']);
+    expect((await hosts.admin.map()).policy).to.equal(undefined);
     await hosts.admin.configure({ automatic: true, balanceAfter: 50, replicas: 4 });
     await hosts.untilHealthy(4);
   });

@@ -30,7 +30,7 @@ function directoryWith(beginning: ShardMap, maps: unknown[]): Parameters<typeof 
   return {
     write: async (payload) => {
       if (payload.length > 1_000) throw new EntryTooLargeError(payload.length, 1_000);
-      checkChange(directoryCodec.command.decode(payload), 5);
+      checkChange(directoryCodec.command.decode(payload));
       const [value = new Uint8Array()] = await app.apply([{ index: 1, term: 1, time: 0, payload }]);
       maps.push(directoryCodec.answer.decode(await app.query(directoryCodec.query.encode({}))));
       return { value, index: 1 };
@@ -84,7 +84,7 @@ describe('amendMap', function () {
 
 describe('a change of the map from a newer build', () => {
   it('is refused with a reason, so that its sender can use an older change', () => {
-    expect(() => checkChange({ type: 'newer' }, 5))
+    expect(() => checkChange({ type: 'newer' }))
       .to.throw()
       .with.property('reason', 'UNKNOWN_CHANGE');
   });

@@ -1,4 +1,12 @@
-import { groupId, type MemberOption, type RaftGroup, RaftHost, type VersionRange } from '@lolraft/raft-core';
+import {
+  groupId,
+  type GroupOptions,
+  type MemberOption,
+  type RaftGroup,
+  RaftHost,
+  requireClusterVersion,
+  type VersionRange,
+} from '@lolraft/raft-core';
 import { MemorySnapshotBucket, MemorySnapshots } from '@lolraft/raft-testkit';
 import { MemoryCluster, type NodeDefaults } from '@lolraft/tool-cluster-kit';
 import {
@@ -10,13 +18,32 @@ import {
   type ShardRuntimeOptions,
   type ShardMap,
 } from '../../src/index.js';
+import { directoryCodec } from '../../src/directory/directory-app.js';
 import { type MapResponse, mapApp, mapCodec } from './map-app.js';
 
-/** The cluster versions of the released builds: their maps have no stores. */
-export const RELEASED: VersionRange = { min: 1, max: 3 };
+/** Hosts with this build act like those of 0.4.0 in a service at cluster version 1, whose map has no stores or id. */
+export const RELEASED: VersionRange = { min: 1, max: 10, floor: 1 };
+
+/** Makes the leader of the directory refuse later changes of the map. */
+function withVersionCheck(options: GroupOptions): GroupOptions {
+  const validate = options.app.validate?.bind(options.app);
+  options.app.validate = (payload, info) => {
+    const { type } = directoryCodec.command.decode(payload);
+    if (type === 'withStores' || type === 'identify') requireClusterVersion(5, info.clusterVersion, type);
+    validate?.(payload, info);
+  };
+  return options;
+}
+
+function omitStores(directory: DirectoryClient): void {
+  const change = directory.change.bind(directory);
+  directory.change = (each) => change(each.type === 'withStores' && each.change.type === 'found' ? each.change : each);
+}
 
 export interface StartOptions extends Partial<ShardRuntimeOptions> {
   readonly build?: VersionRange;
+  /** The version that `init` has chosen. */
+  readonly initialVersion?: number;
   /** Milliseconds for which an empty host listens for an older service. */
   readonly redialTime?: number;
   /** Runs only the first group, as a service does that has no shards yet. */
@@ -60,11 +87,14 @@ export class Hosts extends MemoryCluster<Node, StartOptions> {
     if (options.build === RELEASED) node.host.writeNote = () => Promise.resolve();
     prepare?.(node.host);
     if (beginsAfter !== undefined) await beginsAfter;
-    if (options.withoutShards !== true) await node.runtime.begin(node.host, { clients: this.network.client() });
+    if (options.withoutShards === true) return node;
+    const directory = await node.runtime.begin(node.host, { clients: this.network.client() });
+    if (options.build === RELEASED) omitStores(directory);
     return node;
   }
 
-  protected async createNode(defaults: NodeDefaults, { build, redialTime, ...options }: StartOptions = {}) {
+  protected async createNode(defaults: NodeDefaults, overrides: StartOptions = {}) {
+    const { build, initialVersion = build === RELEASED ? 1 : undefined, redialTime, ...options } = overrides;
     const { id, transport, clock } = defaults;
     const { withoutShards = false, withoutRecovery = false, maxEntryBytes, id: hostId = id, ...given } = options;
     const { members = this.members, initial = members.some((m) => m.id === id) ? 'new' : 'existing' } = given;
@@ -75,10 +105,17 @@ export class Hosts extends MemoryCluster<Node, StartOptions> {
       log: (line) => this.warnings.push(line),
       ...given,
     });
+    const { storedGroups } = runtime;
+    if (build === RELEASED)
+      Object.assign(runtime, {
+        storedGroups: (group: string) =>
+          group === 'directory' ? withVersionCheck(storedGroups(group)) : storedGroups(group),
+      });
     Object.assign(transport, { capabilities: { ...transport.capabilities, redialTime } });
     const host = await RaftHost.start(
       {
         ...{ ...defaults, id: hostId, initial, members, groups: {} },
+        cluster: { ...defaults.cluster, initialVersion },
         snapshots: new MemorySnapshots({ place: this.#snapshots }),
         consensus: { heartbeatInterval: 50, electionTimeoutMin: 150, electionTimeoutMax: 300 },
         storedGroups: runtime.storedGroups,

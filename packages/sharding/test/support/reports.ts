@@ -37,7 +37,7 @@ export function mapOf(hosts: number, policy: Partial<ShardPolicy> = {}, cuts: re
 }
 
 /** @param members Ids; a learner has a `?` behind its id. Each is bound to the store that is named like its host. */
-export function stateOf(members: readonly string[], clusterVersion = 5): GroupState {
+export function stateOf(members: readonly string[], clusterVersion = 10): GroupState {
   const statuses = members.map((text) => {
     const id = text.replace('?', '');
     const [host] = id.split('.');
@@ -73,7 +73,10 @@ export function viewOf(map: ShardMap, facts: Facts = {}): ServiceView {
     return change({
       id: host,
       store: host,
+      address: `mem:${host}`,
       isDiskFull: false,
+      failedChecks: [],
+      replicaProblems: [],
       replicas,
       quota: quota === undefined ? undefined : { limit: quota, used },
     });

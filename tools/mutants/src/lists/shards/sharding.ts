@@ -189,13 +189,6 @@ export const SHARDING: readonly Mutant[] = [
     'before === undefined ||',
   ),
   sharding(
-    'fragments-enter-the-log-of-older-builds',
-    'rule 20',
-    'group/fragments',
-    'FRAGMENTS_SINCE = 5',
-    'FRAGMENTS_SINCE = 1',
-  ),
-  sharding(
     'a-conversion-begins-from-the-initial-members',
     'the directory has the members of the first group',
     'host/initial-groups',
@@ -217,20 +210,6 @@ export const SHARDING: readonly Mutant[] = [
     "membership.members.filter(({ role }) => role === 'voter').map(",
   ),
   sharding('a-new-shard-has-no-record', 'rule 21', 'directory/change-map', '...(hasRecord && {', '...(!hasRecord && {'),
-  sharding(
-    'stores-enter-the-map-of-older-builds',
-    'rule 20',
-    'directory/check-change',
-    'withStores: [STORES_SINCE,',
-    'withStores: [1,',
-  ),
-  sharding(
-    'an-upgraded-directory-raises-its-version',
-    'an upgrade can be taken back',
-    'host/host-agent',
-    'else if (note.isNewService) await',
-    'else await',
-  ),
   sharding(
     'write-role-may-move-keys',
     'only administrators move keys',
