@@ -17,7 +17,6 @@ import {
   StorageFullError,
   UnauthenticatedError,
   UnavailableError,
-  type VersionRange,
   waitForInit,
 } from '@lolraft/raft-core';
 import { type BackupSpool, CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
@@ -80,7 +79,6 @@ describe('raftctl init', () => {
       startsHost = true,
       spool,
       problems = [],
-      versions,
       otherGroups = [],
       app = listApp(),
     }: {
@@ -95,8 +93,6 @@ describe('raftctl init', () => {
       startsHost?: boolean | Promise<boolean>;
       spool?: BackupSpool;
       problems?: ProblemCheck[];
-      /** Those of an older build. */
-      versions?: VersionRange;
       otherGroups?: string[];
       app?: RaftApp;
     } = {},
@@ -121,20 +117,17 @@ describe('raftctl init', () => {
           const snapshots = new MemorySnapshots();
           nodes.set(
             id,
-            await RaftHost.start(
-              {
-                id,
-                ...found,
-                groups,
-                storage,
-                transport: transport(),
-                consensus,
-                snapshots,
-                problems,
-                services: (owner) => [new MetricsService(owner).mounted],
-              },
-              versions,
-            ),
+            await RaftHost.start({
+              id,
+              ...found,
+              groups,
+              storage,
+              transport: transport(),
+              consensus,
+              snapshots,
+              problems,
+              services: (owner) => [new MetricsService(owner).mounted],
+            }),
           );
           onWaiting();
         },
@@ -205,7 +198,7 @@ describe('raftctl init', () => {
       expect(terminal.progressed.findLast((line) => /^\d/.test(line))).to.match(/^(\d+) of \1 bytes$/);
       const read = await cluster.nodes.get('n1')?.group('main').read(new Uint8Array());
       expect(new TextDecoder().decode(read?.value)).to.equal('saved');
-      expect(statusOf('n1')?.clusterVersion).to.equal(1);
+      expect(statusOf('n1')?.clusterVersion).to.equal(CLUSTER_VERSION_MAX);
       expect(await failure()).to.include('a cluster exists already, so nothing was restored');
     });
 
@@ -329,52 +322,46 @@ describe('raftctl init', () => {
 
   it('creates the cluster once, with every store bound by the first entry', async () => {
     await startAll(...IDS);
-    const result = await cluster.json(['init', '--cluster-version', '1']);
-    expect(result).to.deep.include({ created: true, leader: 'n1', members: IDS, clusterVersion: 1 });
+    const result = await cluster.json(['init', '--cluster-version', '10']);
+    expect(result).to.deep.include({ created: true, leader: 'n1', members: IDS, clusterVersion: 10 });
     await until(() => IDS.every((id) => statusOf(id)?.membership.index === 1), 'all have the record');
     expect(statusOf('n3')?.membership.members.filter(({ store }) => store !== undefined)).to.have.length(3);
     const again = await cluster.ctl(['init']);
     expect(again).to.include({ code: 0 });
     expect(again.out).to.include(`cluster ${statusOf('n1')?.clusterId} exists already`);
-    expect(again.out).to.include(`it keeps cluster version 1. All members support ${CLUSTER_VERSION_MAX}`);
-    expect(statusOf('n1')?.clusterVersion).to.equal(1);
+    expect(again.out).to.include(`it has cluster version 10. All members support ${CLUSTER_VERSION_MAX}`);
+    expect(statusOf('n1')?.clusterVersion).to.equal(10);
   });
 
   describe('the cluster version', () => {
-    const cases: [what: string, flags: string[], ofN3: number, expected: number][] = [
-      ['the highest', [], CLUSTER_VERSION_MAX, CLUSTER_VERSION_MAX],
-      ['that of an older member', [], 7, 7],
-      ['that of the flag', ['--cluster-version', '5'], 7, 5],
-      ['that of an older member, if the flag is higher', ['--cluster-version', '9'], 7, 7],
+    const cases: [what: string, flags: string[], expected: number][] = [
+      ['the highest', [], CLUSTER_VERSION_MAX],
+      ['that of the flag', ['--cluster-version', '10'], 10],
+      ['that of the members, if the flag is higher', ['--cluster-version', '99'], CLUSTER_VERSION_MAX],
     ];
-    for (const [what, flags, max, expected] of cases)
+    for (const [what, flags, expected] of cases)
       it(`is ${what}, in all groups`, async () => {
-        const otherGroups = ['other'];
-        await Promise.all(
-          IDS.map((id) => start(id, { otherGroups, ...(id === 'n3' && { versions: { min: 1, max } }) })),
-        );
+        await Promise.all(IDS.map((id) => start(id, { otherGroups: ['other'] })));
         const { code, out, err } = await cluster.ctl(['init', ...flags]);
         expect([code, err]).to.deep.equal([0, '']);
-        expect(out).to.include(
-          `it has cluster version ${expected}: older builds, which lack that version, cannot join`,
-        );
+        expect(out.split('\n')).to.include(`it has cluster version ${expected}`);
         const versions = () => [...cluster.nodes.values()].flatMap(({ groups }) => [...groups.values()]);
         await until(() => versions().every((group) => group.status().clusterVersion === expected), 'all have it');
         expect(versions()).to.have.length(6);
-        expect((await cluster.ctl(['init', ...flags])).out).to.not.include('version');
+        expect((await cluster.ctl(['init', ...flags])).out).to.not.include('raise');
       });
 
-    it('stays in a cluster that begins with the backup of a node', async () => {
+    it('is the highest in a cluster that begins with the backup of a node', async () => {
       await start('n1', { ids: ['n1'], restore: await backupOf('kept') });
       expect((await cluster.ctl(['init'])).out)
         .to.include('from a backup')
-        .and.not.include('version');
-      expect(statusOf('n1')?.clusterVersion).to.equal(1);
+        .and.include(`it has cluster version ${CLUSTER_VERSION_MAX}`);
+      expect(statusOf('n1')?.clusterVersion).to.equal(CLUSTER_VERSION_MAX);
     });
 
     it('is checked before the cluster is created', async () => {
       await start('n1', { ids: ['n1'] });
-      for (const flags of [['0'], ['x'], ['5', '--from', 'backup']])
+      for (const flags of [['0'], ['9'], ['x'], ['10', '--from', 'backup']])
         expect(await cluster.ctl(['init', '--cluster-version', ...flags])).to.include({ code: 2 });
       expect(cluster.nodes.size).to.equal(0);
     });
@@ -422,8 +409,8 @@ describe('raftctl init', () => {
     const { code, out, err } = await cluster.ctl(['init']);
     expect(code).to.equal(0);
     expect(out).to.match(/is created: n1, n2, n3; n\d leads/);
-    expect(err).to.include('warning: n3 is down').and.include('version is not raised, because n3 is not connected');
-    expect(statusOf('n1')?.clusterVersion).to.equal(1);
+    expect(err).to.include('warning: n3 is down');
+    expect(statusOf('n1')?.clusterVersion).to.equal(CLUSTER_VERSION_MAX);
   });
 
   it('creates one cluster if it is sent to all members at once', async () => {

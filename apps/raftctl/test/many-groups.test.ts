@@ -2,7 +2,8 @@ import { until } from '@lolraft/tool-process-kit';
 import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { TestCluster } from './support/cluster.js';
+import { listApp } from './support/list-app.js';
+import { TestCluster, testTerminal } from './support/cluster.js';
 
 describe('raftctl on nodes with several groups', () => {
   const GROUPS = ['main', 'anna', 'bert'];
@@ -34,10 +35,53 @@ describe('raftctl on nodes with several groups', () => {
 
   it('says which commands cover only one group', async () => {
     const others = 'group main, not 2 groups (anna, bert)';
-    expect((await cluster.ctl(['cluster-version'])).err).to.include(`only about ${others}`);
-    expect((await cluster.ctl(['cluster-version', 'raise', '--yes'])).err).to.include(`raises only ${others}`);
     expect((await cluster.ctl(['renew', 'n3'])).err).to.include(`changes only ${others}`);
     expect((await cluster.ctl(['remove', 'n3', '--group', 'bert'])).err).to.equal('');
     expect((await cluster.ctl(['remove', 'n3', '--json'])).err).to.include(`changes only ${others}`);
+  });
+});
+
+describe('raftctl cluster-version on nodes with several groups', () => {
+  const GROUPS = ['main', 'anna', 'bert'];
+  const versionsOf = ({ running }: TestCluster): Set<number> =>
+    new Set(running.flatMap(({ groups }) => [...groups.values()].map((group) => group.configuration.clusterVersion)));
+
+  it('shows the lowest version, and raises all groups with main last, also one that appears meanwhile', async () => {
+    const options = { groups: GROUPS, build: BUILD_VERSIONS, initialVersion: 10 };
+    await using cluster = await TestCluster.start('raised', 3, undefined, options);
+    await until(async () => (await cluster.ctl(['status'])).code === 0, 'all groups work');
+    const create = (id: string, group: string): Promise<unknown> =>
+      cluster.node(id).createGroup(group, { app: listApp(), initial: 'new', members: [{ id, address: `mem:${id}` }] });
+    await create('n3', 'alone');
+    cluster.pointTo('n1');
+    await cluster.json(['cluster-version', 'raise', '--yes', '--group', 'anna']);
+    expect(await cluster.json(['cluster-version', '--group', 'anna'])).to.include({ clusterVersion: 11 });
+
+    await cluster.stop('n2');
+    await until(async () => /^n2 .* no$/m.test((await cluster.ctl(['members', '--group', 'bert'])).out), 'n2 is gone');
+    const refused = await cluster.ctl(['cluster-version', 'raise', '--yes']);
+    expect(refused.err).to.match(/no group was raised, because n2 of group \w+ is not connected/);
+    expect(cluster.node('n3').group('alone').configuration.clusterVersion).to.equal(10);
+    await cluster.startNode('n2');
+    await until(async () => (await cluster.ctl(['status'])).code === 0, 'all groups work again');
+
+    const terminal = { ...testTerminal([]), ask: () => create('n2', 'late').then(() => 'y') };
+    const { out, err } = await cluster.ctl(['cluster-version', 'raise'], terminal);
+    expect([out, err]).to.deep.equal(['every group has at least version 11; raised now: 4', '']);
+    await until(() => versionsOf(cluster).size === 1, 'all replicas have one version');
+    expect([...versionsOf(cluster)]).to.deep.equal([11]);
+  });
+
+  it('raises nodes of 0.4.0 to the version that they support', async () => {
+    const options = { groups: GROUPS, build: { min: 1, max: 10, floor: 1 }, initialVersion: 1 };
+    await using cluster = await TestCluster.start('former', 3, undefined, options);
+    await until(async () => (await cluster.ctl(['status'])).code === 0, 'all groups work');
+    await cluster.json(['cluster-version', 'raise', '6', '--yes', '--group', 'main']);
+    expect(await cluster.json(['cluster-version'])).to.include({ clusterVersion: 1, highest: 10 });
+    expect(await cluster.json(['cluster-version', 'raise', '--yes'])).to.deep.include({
+      clusterVersion: 10,
+      raised: ['anna', 'bert', 'main'],
+    });
+    expect(await cluster.json(['cluster-version'])).to.include({ clusterVersion: 10 });
   });
 });

@@ -6,7 +6,7 @@ import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { bytes, text } from './support/list-app.js';
-import { ELECTION_MS, FIRST_BUILD, TestCluster, testTerminal } from './support/cluster.js';
+import { ELECTION_MS, FORMER_BUILD, TestCluster, testTerminal } from './support/cluster.js';
 
 interface Members {
   readonly index: number;
@@ -223,15 +223,6 @@ describe('commands against a cluster', function () {
       await succeeds('demote', 'n4');
       expect(await roles()).to.include({ n4: 'learner' });
       await succeeds('remove', 'n4');
-      expect(await roles()).to.have.all.keys('n1', 'n2', 'n3');
-      // Only while n4 is still connected does the leader see its directory. Later, these builds are the obstacle.
-      await until(async () => {
-        const { code, err } = await cluster.ctl(['add', 'n4', 'mem:n4']);
-        const isConnected = /raftctl: n4 was removed, and runs with its old data directory/.test(err);
-        expect(code, err).to.equal(isConnected ? 2 : 1);
-        if (!isConnected) expect(err).to.include('not every member supports cluster version 7');
-        return !isConnected;
-      }, 'n4 is disconnected');
       expect(await roles()).to.have.all.keys('n1', 'n2', 'n3');
     });
 
@@ -632,36 +623,35 @@ describe('commands against a cluster', function () {
 
   it('cluster-version: shows what each member supports, and raises nothing that one does not', async () => {
     const shown = await succeeds('cluster-version');
-    for (const id of cluster.nodes.keys()) expect(shown).to.match(new RegExp(`${id} +voter +\\d[^ ]* +1 to 1`));
-    expect(shown).to.match(/the cluster has version 1; there is none above it that every member supports/);
-    const refused = await cluster.ctl(['cluster-version', 'raise', '2', '--yes']);
+    for (const id of cluster.nodes.keys()) expect(shown).to.match(new RegExp(`${id} +voter +\\d[^ ]* +1 to 10`));
+    expect(shown).to.match(/the cluster has version 10; there is none above it that every member supports/);
+    const refused = await cluster.ctl(['cluster-version', 'raise', '11', '--yes']);
     expect(refused.code).to.equal(1);
-    expect(refused.err).to.match(/the build of n2 knows version 1/);
-    expect((await cluster.ctl(['cluster-version', 'raise'])).err).to.include('held back at version 1 by n1, n2, n3');
-    expect(await succeeds('cluster-version', 'raise', '1')).to.match(/has version 1/);
-    expect((await cluster.ctl(['cluster-version', 'raise', '2'])).err).to.match(
-      /confirmed: on a terminal, or by --yes/,
-    );
+    expect(refused.err).to.match(/no group was raised, because n1 of group main supports only 10/);
+    expect((await cluster.ctl(['cluster-version', 'raise'])).err).to.include('held back at version 10 by n1, n2, n3');
+    expect(await succeeds('cluster-version', 'raise', '6')).to.match(/has at least version 6; raised now: 0/);
   });
 
   it('cluster-version raise: needs the support of every member, and confirmation', async () => {
     await cluster[Symbol.asyncDispose]();
-    cluster = await TestCluster.start('next', 3, undefined, { build: { min: 1, max: 2 } });
+    cluster = await TestCluster.start('next', 3, undefined, { build: { min: 1, max: 11 }, initialVersion: 10 });
     await until(async () => (await members()).members.every(({ store }) => store !== undefined), 'all are met');
-    expect(await succeeds('cluster-version', 'show')).to.match(/has version 1; every member supports 2/);
+    expect(await succeeds('cluster-version', 'show')).to.match(/has version 10; every member supports 11/);
+    expect((await cluster.ctl(['cluster-version', 'raise'])).err).to.match(/confirmed: on a terminal, or by --yes/);
+    expect(await cluster.ctl(['cluster-version', 'raise', '--yes', '--expected', '999'])).to.include({ code: 1 });
     const prompting = testTerminal(['n']);
     const { code } = await cluster.ctl(['cluster-version', 'raise'], prompting);
-    expect([code, prompting.asked.length, (await cluster.leaderStatus()).clusterVersion]).to.deep.equal([1, 1, 1]);
+    expect([code, prompting.asked.length, (await cluster.leaderStatus()).clusterVersion]).to.deep.equal([1, 1, 10]);
     const raised = await cluster.json<{ clusterVersion: number; index: number }>(['cluster-version', 'raise', '--yes']);
-    expect(raised.clusterVersion).to.equal(2);
+    expect(raised.clusterVersion).to.equal(11);
     const { clusterVersion, membership } = await cluster.leaderStatus();
-    expect([clusterVersion, membership.index]).to.deep.equal([2, raised.index]);
+    expect([clusterVersion, membership.index]).to.deep.equal([11, raised.index]);
     // A node with the old build can no longer join.
-    cluster.build = FIRST_BUILD;
+    cluster.build = FORMER_BUILD;
     await cluster.join('n4');
     const late = await cluster.ctl(['add', 'n4', 'mem:n4']);
     expect([late.code, late.err]).to.satisfy(
-      ([exit, err]: [number, string]) => exit === 1 && /the build of n4 knows version 1/.test(err),
+      ([exit, err]: [number, string]) => exit === 1 && /the build of n4 knows versions 1 to 10/.test(err),
       late.err,
     );
   });

@@ -67,8 +67,8 @@ describe('raftctl with hosts that lack the first group', function () {
   });
 
   it('says if a command was about one group alone', async () => {
-    for (const args of [['cluster-version'], ['tune', 'group.leases=false']])
-      expect((await service.raftctl(args)).err).to.include('this is only about group main');
+    expect((await service.raftctl(['tune', 'group.leases=false'])).err).to.include('this is only about group main');
+    expect(await service.raftctl(['cluster-version'])).to.include({ code: 0, err: '' });
   });
 
   for (const [firewall, host] of [

@@ -1,5 +1,3 @@
-import type { RaftClient } from '@lolraft/raft-client';
-import { planGroupRecoveries } from '@lolraft/raft-client/internal';
 import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
@@ -39,18 +37,7 @@ describe('raftctl recover --host without shards', function () {
     await Promise.all([cluster.wipe('n2'), cluster.stop('n3')]);
     await cluster.until(() => group('n1').status().role !== 'leader', 'n1 does not lead');
 
-    await using client = cluster.client();
-    const ofOlderBuild: RaftClient['call'] = async (...args) =>
-      Buffer.from(
-        Buffer.from(await client.call(...args))
-          .toString()
-          .replace('canKeepMembers', 'unknown'),
-      );
-    const [refusal, offline] = await Promise.all([
-      planGroupRecoveries({ call: ofOlderBuild }, ['mem:n1'], ['n2', 'n3'], undefined, true).catch(String),
-      cluster.ctl(['recover', 'old', '--into', 'new', '--keep-members']),
-    ]);
-    expect(refusal).to.include('n1 has an older build');
+    const offline = await cluster.ctl(['recover', 'old', '--into', 'new', '--keep-members']);
     expect(offline.err).to.include('give either');
 
     const { out, err } = await cluster.ctl(['recover', '--host', 'n2,n3', '--keep-members', '--yes-i-know']);

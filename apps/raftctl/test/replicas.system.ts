@@ -22,7 +22,6 @@ for (const storage of STORAGE_NAMES)
       await cluster.json(['transfer', 'n1']);
       // A change needs a commit in the new term, for which a read waits.
       await cluster.node('n1').group('main').read(bytes(''));
-      await cluster.node('n1').group('main').raiseClusterVersion(5);
       await cluster.json(['remove', 'n2']);
       await n2().removeGroup('main');
       await n2().createGroup('main', { initial: 'existing', replica: 7, app: listApp() });

@@ -17,8 +17,8 @@ describe('raftctl with the hosts of a sharded service', function () {
   this.timeout(120_000);
 
   /** Two shards on n1 to n3, and n4 without replicas. */
-  async function started(): Promise<ShardService> {
-    const service = await new ShardService().startAll({ automatic: false });
+  async function started(initialVersion?: number): Promise<ShardService> {
+    const service = await Object.assign(new ShardService(), { initialVersion }).startAll({ automatic: false });
     await service.untilListed(/n4 .*mem:n4[^]*shards resume/);
     await service.nodes.get('n1')?.directory.change({ type: 'move', range: { from: 'm' }, to: ['n1', 'n2', 'n3'] });
     await service.untilListed(/^(?![^]*\nmove )[^]*"m" .* 3\/3 .* healthy/);
@@ -96,7 +96,6 @@ describe('raftctl with the hosts of a sharded service', function () {
 
   it('lets a removed name return only by add, and only with an empty directory', async () => {
     await using service = await started();
-    await service.succeeds('cluster-version', 'raise', '--yes');
     const restartUntil = async (line: RegExp): Promise<void> => {
       const log: string[] = [];
       await service.startNode('n3', { initial: 'existing', log: (each) => void log.push(each) });
@@ -133,7 +132,6 @@ describe('raftctl with the hosts of a sharded service', function () {
 
   it('shrinks and grows to the hosts of a file', async () => {
     await using service = await started();
-    await service.succeeds('cluster-version', 'raise', '--yes');
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-hosts-'));
     const file = path.join(folder, 'hosts.json');
     const declare = (count: number): void =>
@@ -180,13 +178,13 @@ describe('raftctl with the hosts of a sharded service', function () {
   });
 
   it('raises the cluster version of all groups, and of none while a member of one is down', async () => {
-    await using service = await started();
+    await using service = await started(10);
     await service.nodes.get('n1')?.directory.change({ type: 'move', range: { from: 'x' }, to: ['n1', 'n2', 'n4'] });
     await service.untilListed(/^(?![^]*\nmove )[^]*"x" .* 3\/3 .* healthy/);
     const versions = (): number[] =>
       [...(service.nodes.get('n1')?.host.groups.values() ?? [])].map((group) => group.status().clusterVersion);
     const before = versions();
-    expect(Math.min(...before)).to.be.below(BUILD_VERSIONS.max);
+    expect([...new Set(before)]).to.deep.equal([10]);
     await service.stop('n4');
     await service.untilListed(/"x" .* 2\/3 .* under-replicated/);
     const refused = await service.raftctl(['cluster-version', 'raise', '--yes']);
@@ -201,7 +199,7 @@ describe('raftctl with the hosts of a sharded service', function () {
   });
 
   it('says how to remove a dead learner that keeps the version from being raised', async () => {
-    await using service = await started();
+    await using service = await started(10);
     const { network } = service;
     const members = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `mem:${id}` }));
     // As a learner from before the service had shards, it is no host of the map.
@@ -218,7 +216,7 @@ describe('raftctl with the hosts of a sharded service', function () {
     }
     await until(async () => /^n5 .* no$/m.test(await service.succeeds('members')), 'the leader has lost the learner');
     for (const flags of [[], ['--group', 'main']]) {
-      const { code, err } = await service.raftctl(['cluster-version', 'raise', '5', '--yes', ...flags]);
+      const { code, err } = await service.raftctl(['cluster-version', 'raise', '--yes', ...flags]);
       expect(code).to.equal(1);
       expect(err).to.include('learners count too').and.include('run "raftctl remove n5 --group main"');
     }

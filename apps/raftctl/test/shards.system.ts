@@ -83,8 +83,9 @@ describe('raftctl shards', function () {
     other.services = [{ name: 'lol.kvs.v1.Lessor', methods: { TimeToLive } }];
     await (await other.startAll()).untilListed(/n4 .*mem:n4/);
     const { code, err } = await other.raftctl(['snapshot', 'save', '-']);
-    expect(code).to.equal(2);
-    expect(err).to.include('run "kvs snapshot save"');
+    // Only a real server has the service that joins its shards.
+    expect(code).not.to.equal(0);
+    expect(err).to.include('lol.sharding.v1.Backup');
   });
 
   it('drains a host', async () => {

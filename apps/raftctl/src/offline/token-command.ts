@@ -45,7 +45,7 @@ function create(call: Call<TokenOptions>, id: string): Promise<number> {
   if (stored.id !== id)
     call.terminal.note(
       `raftctl: renewed ${id} as the line ${stored.id}. Its earlier tokens work until they expire or their lines are ` +
-        'deleted. If nodes of an older build refuse the new token, create one with another name',
+        'deleted',
     );
   call.show(
     () => (options.append === undefined ? [token, line] : token),

@@ -5,7 +5,7 @@ import type { Calls, OnlineCall } from '../command.js';
 import { awaitArchivedLog, hasArchivedLog } from './archived-log.js';
 import { eraseAt, prepareLeaders, type Remains } from './erasure.js';
 import { forNodes } from './node-replicas.js';
-import { requireCommand, SNAPSHOT_TIMEOUT_MS } from './nodes.js';
+import { SNAPSHOT_TIMEOUT_MS } from './nodes.js';
 
 interface NodeResult {
   readonly id: string;
@@ -49,7 +49,6 @@ async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFl
       if (groups.length > 0)
         await atNode(async (client, address) => {
           const status = await client.status(address);
-          requireCommand(status, 'compact');
           const prepared = resultOfLeader?.(status.group);
           const result =
             erases && prepared?.isFailure !== true ? await eraseAt(call, client, address, 'replica') : prepared;

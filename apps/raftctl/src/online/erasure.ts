@@ -3,8 +3,7 @@ import { RaftError } from '@lolraft/raft-core';
 import type { ErasureStep } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../command.js';
 import { forNodes } from './node-replicas.js';
-import { requireCommand, SNAPSHOT_TIMEOUT_MS } from './nodes.js';
-import { isGroupElsewhere } from './find-groups.js';
+import { SNAPSHOT_TIMEOUT_MS } from './nodes.js';
 
 /** Why deleted data may remain on a node. */
 export interface Remains {
@@ -14,9 +13,9 @@ export interface Remains {
 }
 
 const UNSUPPORTED: Record<ErasureStep, string> = {
-  leader: 'that needs cluster version 10: upgrade all nodes, and see "raftctl cluster-version"',
-  replica: 'its build of lol is older, or its app keeps files of its own',
-  host: 'its build of lol is older, or its storage cannot erase',
+  leader: 'that needs cluster version 10: upgrade all nodes',
+  replica: 'its app keeps files of its own',
+  host: 'its storage cannot erase',
 };
 
 /** Runs one step of an erasure at a node. Undefined if it has succeeded. */
@@ -31,8 +30,6 @@ export async function eraseAt(
     return isErased ? undefined : { reason: UNSUPPORTED[step], isFailure: false };
   } catch (error) {
     if (!(error instanceof RaftError)) throw error;
-    // Only an older build looks for a group in this step.
-    if (step === 'host' && isGroupElsewhere(error)) return { reason: UNSUPPORTED.host, isFailure: false };
     return { reason: error.message, isFailure: true };
   }
 }
@@ -45,7 +42,6 @@ export async function prepareLeaders(call: OnlineCall): Promise<(group: string) 
     try {
       await atNode(async (client, address) => {
         const status = await client.status(address);
-        requireCommand(status, 'compact');
         if (status.role === 'leader')
           steps.push(async () => results.set(status.group, await eraseAt(call, client, address, 'leader')));
         return [];

@@ -4,7 +4,7 @@ import { statusesOf } from '@lolraft/raft-client/internal';
 import { type NodeStatus, UnavailableError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
-import { memberOf, requireCommand, SNAPSHOT_TIMEOUT_MS, surveyNodes } from './nodes.js';
+import { memberOf, SNAPSHOT_TIMEOUT_MS, surveyNodes } from './nodes.js';
 
 const POLL_INTERVAL_MS = 200;
 
@@ -12,7 +12,6 @@ async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): P
   const { answers, best } = await surveyNodes(call);
   const { id, address } = memberOf(best, named);
   const statuses = statusesOf(answers);
-  for (const status of statuses) requireCommand(status, 'keep');
   const { failure, snapshot, divergence } = await call.client.status(address);
   if (failure !== undefined || snapshot.activity === 'unreadable')
     throw new UnavailableError(

@@ -48,11 +48,3 @@ export function memberOf({ membership }: NodeStatus, id: string): MemberStatus {
 
 /** The default timeout of `keep` and `compact`. A large state takes long to copy. */
 export const SNAPSHOT_TIMEOUT_MS = 600_000;
-/** Builds from this cluster version on know `keep` and `compact`. Older ones would take them for other requests. */
-const KEEP_AND_COMPACT_SINCE = 7;
-
-/** @throws {InvalidArgumentError} if the node's build is too old. */
-export function requireCommand({ id, build }: NodeStatus, command: 'keep' | 'compact'): void {
-  if ((build?.versions.max ?? 0) < KEEP_AND_COMPACT_SINCE)
-    throw new InvalidArgumentError(`${id} runs a build of lol without ${command}: upgrade it first`);
-}

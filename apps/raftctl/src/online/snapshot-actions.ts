@@ -1,5 +1,5 @@
 import { nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from '@lolraft/cli/backup/internal';
-import { InvalidArgumentError, MethodNotFoundError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import { ShardClient } from '@lolraft/sharding';
 import { requestBackup, openShardState, saveBackup } from '@lolraft/sharding/internal';
 import { forwarded } from '@lolraft/raft-core/internal';
@@ -48,12 +48,7 @@ export async function save(call: SaveCall, file: string): Promise<number> {
   if (options.node !== undefined) throw oneGroupOnly();
   // Its leases span shards, so only kvs can join them.
   if (await isKeyValueServer(client))
-    return saveSnapshot(saving, file, (reading) => requestBackup(client, reading), countBytes).catch(
-      (error: unknown) => {
-        if (!(error instanceof MethodNotFoundError)) throw error;
-        throw new InvalidArgumentError('this key-value server has shards, and an older build: run "kvs snapshot save"');
-      },
-    );
+    return saveSnapshot(saving, file, (reading) => requestBackup(client, reading), countBytes);
   await using shards = new ShardClient(forwarded(connection));
   return await saveSnapshot(saving, file, ({ folder: _, ...reading }) => saveBackup(shards, reading), countBytes);
 }

@@ -7,7 +7,7 @@ async function transfer(call: OnlineCall, target: string | undefined): Promise<n
   const named = target === undefined ? undefined : memberId(target);
   const before = await call.client.status();
   const to = named && resolveMember(before.membership.members, named);
-  // A leader of an older build refuses a transfer to itself.
+  // A leader of 0.3.0 refuses a transfer to itself.
   const isLeader = to !== undefined && before.leader === to;
   const { leader, term } = isLeader ? { leader: to, term: before.term } : await call.client.transferLeadership(to);
   call.show(

@@ -3,6 +3,7 @@ import path from 'node:path';
 import type { Terminal } from '@lolraft/cli';
 import { openStorage, type StorageName } from '@lolraft/data-directory';
 import {
+  CLUSTER_VERSION,
   type MountingHostOptions,
   type NodeStatus,
   type RaftApp,
@@ -21,8 +22,8 @@ import { until } from '@lolraft/tool-process-kit';
 import { run } from '../../src/index.js';
 import { listApp } from './list-app.js';
 
-/** The versions of a build that supports only cluster version 1. */
-export const FIRST_BUILD: VersionRange = { min: 1, max: 1 };
+/** The versions of the release before. */
+export const FORMER_BUILD: VersionRange = { min: 1, max: CLUSTER_VERSION };
 
 /** The output and exit code of a command line. */
 export interface CommandResult {
@@ -75,7 +76,9 @@ interface Joining {
 export class TestCluster extends MemoryCluster<RaftHost, Joining> {
   #folder: string | undefined;
   /** The cluster versions of nodes that are started from now on. */
-  build: VersionRange = FIRST_BUILD;
+  build: VersionRange = FORMER_BUILD;
+  /** The version with which a new cluster begins. Default: the highest of `build`. */
+  initialVersion: number | undefined;
   /** The storage of directories that are created from now on. */
   storage: StorageName | undefined;
   /** Makes the app of a node from its data directory. */
@@ -90,15 +93,17 @@ export class TestCluster extends MemoryCluster<RaftHost, Joining> {
     size = 3,
     folder?: string,
     {
-      build = FIRST_BUILD,
+      build = FORMER_BUILD,
+      initialVersion,
       storage,
       app = listApp,
       groups = ['main'],
-    }: Partial<Pick<TestCluster, 'build' | 'storage' | 'app' | 'groups'>> = {},
+    }: Partial<Pick<TestCluster, 'build' | 'initialVersion' | 'storage' | 'app' | 'groups'>> = {},
   ): Promise<TestCluster> {
     const cluster = new TestCluster({ name, ids: nodeIds(size), clock: systemClock() });
     cluster.#folder = folder;
     cluster.build = build;
+    cluster.initialVersion = initialVersion;
     cluster.storage = storage;
     cluster.app = app;
     cluster.groups = groups;
@@ -129,6 +134,7 @@ export class TestCluster extends MemoryCluster<RaftHost, Joining> {
     const { cluster, directory = this.#folder === undefined ? undefined : this.directory(defaults.id) } = joining;
     const options: MountingHostOptions = {
       ...defaults,
+      cluster: { ...defaults.cluster, initialVersion: this.initialVersion },
       ...(cluster !== undefined && { cluster: { id: cluster }, initial: 'existing', members: [] }),
       groups: Object.fromEntries(this.groups.map((group) => [group, { app: this.app(directory ?? '') }])),
       consensus: { electionTimeoutMin: ELECTION_MS, electionTimeoutMax: ELECTION_MS + 200, heartbeatInterval: 100 },

@@ -28,6 +28,9 @@ export class ShardService extends MemoryCluster<ShardHost, Partial<ShardHostOpti
   /** What the hosts mount, from their next start on. */
   services: readonly MountedService[] = [];
 
+  /** The version with which the service begins. Default: the highest. */
+  initialVersion: number | undefined;
+
   constructor() {
     // raftctl pauses in real time.
     super({ name: 'stock', ids: nodeIds(3), clock: systemClock() });
@@ -46,6 +49,7 @@ export class ShardService extends MemoryCluster<ShardHost, Partial<ShardHostOpti
   protected createNode(defaults: NodeDefaults, options?: Partial<ShardHostOptions>): Promise<ShardHost> {
     return ShardHost.start({
       ...defaults,
+      cluster: { ...defaults.cluster, initialVersion: this.initialVersion },
       app: () => keyedApp(stock),
       zone: `zone-${defaults.id}`,
       times: { interval: 50, removeAfter: 500 },

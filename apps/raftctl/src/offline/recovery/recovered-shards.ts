@@ -1,6 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { AppFailedError, CorruptionError, EntryKind, type Proposal, type SnapshotStore } from '@lolraft/raft-core';
-import { replicaId, encodeConfiguration, isBlank, openResource, tagged } from '@lolraft/raft-core/internal';
+import {
+  BUILD_VERSIONS,
+  replicaId,
+  encodeConfiguration,
+  isBlank,
+  openResource,
+  raised,
+  tagged,
+} from '@lolraft/raft-core/internal';
 import { DIRECTORY, directoryApp, type ShardMap, type ShardRange } from '@lolraft/sharding';
 import {
   describeRange,
@@ -55,15 +63,17 @@ export async function survivingShards(
 
 /** By group: the entries that end its recovered log. See `forkCommands`. */
 export function forkEntries(map: ShardMap, host: ForkedHost): Map<string, Proposal[]> {
-  const { commands, clusterVersion } = forkCommands(map, host, randomBytes(16).toString('hex'));
+  const commands = forkCommands(map, host, randomBytes(16).toString('hex'));
   const entry = (kind: EntryKind, payload: Uint8Array): Proposal => ({ kind, session: 0, sequence: 0, payload });
+  const ofService = host.groups.get(DIRECTORY)?.clusterVersion;
   const entries = new Map<string, Proposal[]>();
   for (const [group, configuration] of host.groups) {
     const command = commands.get(group);
     if (command === undefined) continue;
-    const raised = entry(EntryKind.Configuration, encodeConfiguration({ ...configuration, clusterVersion }));
-    const last = entry(EntryKind.Command, command);
-    entries.set(group, configuration.clusterVersion < clusterVersion ? [raised, last] : [last]);
+    // The command is in the log before any leader could raise the group.
+    const next = raised(configuration, BUILD_VERSIONS, ofService);
+    const raise = next === configuration ? [] : [entry(EntryKind.Configuration, encodeConfiguration(next))];
+    entries.set(group, [...raise, entry(EntryKind.Command, command)]);
   }
   return entries;
 }

@@ -4,7 +4,6 @@ import { findRestorePoint, isArchive, openArchive, requestFor, withRequest } fro
 import type { OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { ClusterRestore } from './cluster-restore.js';
-import type { WaitingNode } from '@lolraft/raft-core/internal';
 import { type PointFlags, targetOf } from '../../point-options.js';
 
 export interface TargetFlags extends PointFlags {
@@ -31,10 +30,6 @@ export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: stri
     warn,
   }).finally(() => terminal.progress(undefined));
   if (!call.json) terminal.note(`raftctl: restoring ${point.description}. The node logs its progress`);
-  const read = ({ id, acceptsRequest }: WaitingNode): AsyncIterable<Uint8Array> => {
-    if (acceptsRequest === true) return withRequest(requestFor(point.history, target), point.read());
-    warn(`${id} runs an older build, which accepts no differing results, and migrates without asking`);
-    return point.read();
-  };
+  const read = (): AsyncIterable<Uint8Array> => withRequest(requestFor(point.history, target), point.read());
   return await new ClusterRestore(call, { read, size: point.size }).run();
 }

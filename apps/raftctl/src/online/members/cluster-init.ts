@@ -253,7 +253,9 @@ export class ClusterInit {
     options: CallOptions,
   ): Promise<void> {
     try {
-      const clusterId = await requestInit(connection, options, allowed);
+      // A node of 0.4.0 states no version. It cannot exceed the floor, and would ignore a request with both fields.
+      const request = node.maxVersion === undefined ? { ...allowed, maxVersion: undefined } : allowed;
+      const clusterId = await requestInit(connection, options, request);
       const restored = node.restored !== '';
       this.#found({ clusterId, created: true, restored, leader: undefined, members: node.members }, node.id);
     } catch (error) {

@@ -1,14 +1,14 @@
 import { stat } from 'node:fs/promises';
 import { EXIT } from '@lolraft/cli';
 import { wholeNumber } from '@lolraft/cli/internal';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { CLUSTER_VERSION, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { journalOf } from '../sqlite-journal.js';
+import { surveyVersions, type Versions } from '../versions/survey-versions.js';
 import type { TargetFlags } from './archive-restore.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { type BackupStream, ClusterRestore } from './cluster-restore.js';
-import { settleVersion } from './init-version.js';
 import { awaitStartingMembers } from './starting-members.js';
 import { withPointOptions } from '../../point-options.js';
 
@@ -22,13 +22,13 @@ command, and wait for it only with --bootstrap manual, or the option bootstrap o
 If the cluster exists already, it changes nothing. For this command, --timeout is 30 seconds by default.
 
 A new cluster gets the highest cluster version that all its members support, so older builds cannot join it. To keep
-that possible, name their version with --cluster-version. An app may still raise it: see docs/reference/versions.md.
+that possible, name their version with --cluster-version: see docs/reference/versions.md.
 
 With --from, the cluster begins with a backup of "raftctl snapshot save", or an app in SQLite with a plain database. The
 command sends the file, and ends once its data is served. It fails if a cluster exists. The default timeout does not
 limit the transfer. An archive is a folder or s3://BUCKET/PREFIX: see "raftctl archive". The node replays its log.
 
---tasks-from moves a state from memory to SQLite: see docs/reference/growth.md. A node of an older build refuses that,
+--tasks-from moves a state from memory to SQLite: see docs/reference/growth.md. A node of 0.3.0 refuses that,
 as "not a complete backup".
 
 Never run it from a start script: after a loss of all directories it would create an empty cluster, unless the
@@ -66,10 +66,28 @@ interface Flags extends TargetFlags {
   readonly skipUnreadableArchive?: boolean;
 }
 
-function versionLimitOf({ clusterVersion }: Flags): number {
-  const limit = clusterVersion === undefined ? Infinity : wholeNumber(clusterVersion, '--cluster-version');
-  if (limit < 1) throw new InvalidArgumentError('--cluster-version must be at least 1');
+function versionLimitOf({ clusterVersion }: Flags): number | undefined {
+  if (clusterVersion === undefined) return undefined;
+  const limit = wholeNumber(clusterVersion, '--cluster-version');
+  if (limit < CLUSTER_VERSION) throw new InvalidArgumentError(`--cluster-version must be at least ${CLUSTER_VERSION}`);
   return limit;
+}
+
+/** The cluster exists by now, so a failure causes only a warning. */
+async function readVersions(call: OnlineCall): Promise<Versions | undefined> {
+  try {
+    return await surveyVersions(call);
+  } catch (error) {
+    if (!(error instanceof RaftError)) throw error;
+    call.terminal.note(`raftctl: warning: the cluster version is not known, because ${error.message}`);
+    return undefined;
+  }
+}
+
+function versionLine({ clusterVersion, highest = 0 }: Versions, limit = Infinity): string {
+  const wanted = Math.min(highest, limit);
+  const advice = clusterVersion < wanted ? `. All members support ${wanted}: see "raftctl cluster-version raise"` : '';
+  return `it has cluster version ${clusterVersion}${advice}`;
 }
 
 async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResult> {
@@ -94,15 +112,16 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
     throw new InvalidArgumentError('--accept-differences and --migrate need --from, which names the archive');
   if (from === undefined && call.options.tasksFrom !== undefined)
     throw new InvalidArgumentError('--tasks-from needs --from, which names the plain SQLite database');
-  const limit = versionLimitOf(call.options);
-  const request = { skipsUnreadableArchive: call.options.skipUnreadableArchive };
+  const maxVersion = versionLimitOf(call.options);
+  const request = { skipsUnreadableArchive: call.options.skipUnreadableArchive, maxVersion };
   const deadline = performance.now() + (call.namedTimeout ?? Infinity);
   const result = await (from === undefined ? new ClusterInit(call).run(request) : restore(call, from));
   if (result.created && result.leader !== undefined) await awaitStartingMembers(call, deadline);
-  const { clusterVersion, lines } = await settleVersion(call, result, limit, deadline);
+  // The first leader decides the version.
+  const versions = result.leader === undefined ? undefined : await readVersions(call);
   call.show(
-    () => [...linesOf(result), ...lines],
-    () => ({ ...result, clusterVersion }),
+    () => [...linesOf(result), ...(versions === undefined ? [] : [versionLine(versions, maxVersion)])],
+    () => ({ ...result, clusterVersion: versions?.clusterVersion }),
   );
   return EXIT.ok;
 }
@@ -115,7 +134,7 @@ export function initCommand(calls: Calls): Command {
     .addOption(
       new Option(
         '--cluster-version <version>',
-        'raise a new cluster no further (default: the highest version that every member supports)',
+        `limit the version of a new cluster, to ${CLUSTER_VERSION} or more (default: the highest that all support)`,
       ).conflicts('from'),
     )
     .addOption(

@@ -5,7 +5,7 @@ import { MAX_CLOCK_SKEW } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
-/** Undefined with shards, whose directory checks the date, and for an older build, which revokes nothing. */
+/** Undefined with shards, whose directory checks the date. */
 async function inspectLeader({ client, terminal, json }: OnlineCall): Promise<InspectedHost | undefined> {
   const { leaderAddress } = await client.status();
   if (leaderAddress === undefined) return undefined;
@@ -23,7 +23,7 @@ async function inspectLeader({ client, terminal, json }: OnlineCall): Promise<In
 
 /** @throws {InvalidArgumentError} if a removal would get a wrong date, or an id cannot have a valid certificate yet. */
 export function checkDates(leader: InspectedHost, group: string, changes: readonly MemberChange[], now: number): void {
-  const { id, date = now, replicas } = leader;
+  const { id, date, replicas } = leader;
   if (changes.some(({ type }) => type === 'remove' || type === 'replace') && Math.abs(date - now) > MAX_CLOCK_SKEW)
     throw new InvalidArgumentError(
       `the clocks of the caller and the leader differ by minutes (${id} has ${new Date(date).toISOString()}), ` +

@@ -236,7 +236,7 @@ async function remove(admin: ShardAdmin, call: HostCall, { hosts }: ServiceHealt
   if (!(await admin.remove(id)))
     call.terminal.note(
       `raftctl: the name and the certificates of ${id} stay valid. ` +
-        `To revoke them, run "raftctl cluster-version raise", and then "raftctl remove ${id}"`,
+        `To revoke them, upgrade all hosts, and then run "raftctl remove ${id}"`,
     );
   const warnings = hosts.filter((host) => host.id === id && host.isExcluded).flatMap(({ problem = [] }) => problem);
   for (const line of warnings) call.terminal.note(`raftctl: ${line}`);

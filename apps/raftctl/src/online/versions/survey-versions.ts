@@ -1,0 +1,66 @@
+import { statusesOf, survey, type Survey, surveyGroups } from '@lolraft/raft-client/internal';
+import type { VersionRange } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import type { OnlineCall } from '../../command.js';
+import { isGroupElsewhere } from '../find-groups.js';
+import { requireResponse } from '../nodes.js';
+import { clusterGroups } from './cluster-groups.js';
+
+/** The known details of one member's build. */
+interface MemberBuild {
+  readonly id: string;
+  readonly role: string;
+  /** The member's package version, if it responds. */
+  readonly build: string | undefined;
+  /** The cluster versions that the member supports, if known. */
+  readonly versions: VersionRange | undefined;
+}
+
+export interface Versions {
+  /** The lowest version of any group that responds. */
+  readonly clusterVersion: number;
+  /** The highest version that every member supports. Undefined if any member's versions are unknown. */
+  readonly highest: number | undefined;
+  /** Each node once. */
+  readonly members: readonly MemberBuild[];
+  /** The groups of which no replica has given its members. */
+  readonly unknown: readonly string[];
+}
+
+/** It needs no leader. @throws {RaftError} if no replica responds. */
+export async function surveyVersions(call: OnlineCall): Promise<Versions> {
+  const own = await survey(call.client, call.endpoints, call.namedTimeout);
+  // Endpoints that only lack the group can still name the others.
+  if (!own.answers.some((each) => 'error' in each && isGroupElsewhere(each.error))) requireResponse(own);
+  await using groups = await clusterGroups(call);
+  const others = new Map([...groups.addresses].filter(([group]) => group !== own.best?.group));
+  const surveys = await surveyGroups(
+    (group, address, timeout) => call.client.group(group).status(address, { timeout }),
+    others,
+  );
+  // A replica without members has not got the version of its group yet.
+  const isKnown = (found: Survey | undefined): boolean => (found?.best?.membership.members.length ?? 0) > 0;
+  const known = [own, ...surveys].filter(isKnown);
+  if (known.length === 0) known.push(requireResponse(own));
+  const byNode = new Map<string, MemberBuild>();
+  for (const member of known.flatMap(buildsOf))
+    if (byNode.get(hostOfReplica(member.id))?.versions === undefined) byNode.set(hostOfReplica(member.id), member);
+  const members = [...byNode.values()];
+  const maxima = members.flatMap(({ versions }) => versions?.max ?? []);
+  return {
+    clusterVersion: Math.min(...known.flatMap(({ best }) => best?.clusterVersion ?? [])),
+    highest: maxima.length > 0 && maxima.length === members.length ? Math.min(...maxima) : undefined,
+    members,
+    unknown: [...[...others.keys()].filter((_, i) => !isKnown(surveys[i])), ...groups.stopped],
+  };
+}
+
+/** Prefers a member's own status to what the leader knows about it. */
+function buildsOf({ best, answers }: Survey): MemberBuild[] {
+  if (best === undefined) return [];
+  return best.membership.members.map(({ id, role }) => {
+    const own = statusesOf(answers).find((each) => each.id === id)?.build;
+    const reported = best.peers.find((each) => each.id === id)?.versions;
+    return { id, role, build: own?.version, versions: own?.versions ?? reported };
+  });
+}
