@@ -34,9 +34,14 @@ export function awaitsRestoredState(s: ConsensusState): boolean {
   return s.loading && s.identity.restoreNeedsState === true && isAfterRestore(s);
 }
 
-/** Whether the log has nothing of the new cluster, or only the configuration of a leader that got no further. */
+/** Whether the log has nothing of the new cluster, or only the configurations of leaders that got no further. */
 function isAfterRestore({ log, term, configurations }: ConsensusState): boolean {
-  if (term - log.lastTerm >= RESTORE_TERM_GAP) return true;
-  const before = configurations.current.index === log.lastIndex ? log.termAt(log.lastIndex - 1) : undefined;
-  return before !== undefined && log.lastTerm - before >= RESTORE_TERM_GAP;
+  let later = term;
+  for (let index = log.lastIndex; ; index--) {
+    const before = log.termAt(index);
+    if (before === undefined) return false;
+    if (later - before >= RESTORE_TERM_GAP) return true;
+    if (configurations.at(index).index !== index) return false;
+    later = before;
+  }
 }

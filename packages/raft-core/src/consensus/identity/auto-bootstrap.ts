@@ -36,7 +36,7 @@ export function areBothEmpty(s: ConsensusState, { standing = 'none' }: SeatInfo)
 export function proposeRecord(s: ConsensusState): Configuration | undefined {
   if (hasRecord(s)) return undefined;
   const areAllEmpty = membersOf(s.configuration).every(({ id }) => s.votes.get(id) === true);
-  // A renewed node may replay an older build's log up to a point at which its lost store was the only voter.
+  // Stored by 9881a79: a renewed node may replay a log up to a point at which its lost store was the only voter.
   const mayPropose = s.late ? hasEntries(s) && !s.isAlone : hasEntries(s) || areAllEmpty;
   if (!mayPropose) return undefined;
   let record = s.configuration;

@@ -13,7 +13,7 @@ export function hasRecord(s: Readonly<ConsensusState>): boolean {
   return s.configurations.current.agreed;
 }
 
-/** Older builds wrote the record after other entries, so their logs may lack it. Such a node is not empty either. */
+// Stored by 9881a79: the record follows other entries, so a log may lack it. Such a node is not empty either.
 export function hasEntries(s: Readonly<ConsensusState>): boolean {
   return s.log.lastIndex > s.snapshot.index;
 }

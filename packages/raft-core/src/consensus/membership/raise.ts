@@ -19,12 +19,18 @@ export function raised(configuration: Configuration, build: ConsensusState['buil
   return configuration.clusterVersion < clusterVersion ? { ...configuration, clusterVersion } : configuration;
 }
 
-/** The version for a group that begins, or begins again after a recovery (rules 2 to 4). */
+/** The version for a group that begins (rules 2 to 4). A new cluster knows nothing of its absent members. */
 export function initialVersion(s: Readonly<ConsensusState>): number {
-  const inherited = s.identity.clusterVersion?.() ?? 0;
-  const isNewCluster = inherited === 'new';
-  // A cluster has its version only after all its members have supported it. A new one knows nothing of absent members.
-  const ofAbsent = isNewCluster ? 0 : Infinity;
-  const supported = s.others().map(({ id }) => s.peerBuilds.get(id)?.max ?? ofAbsent);
-  return Math.min(isNewCluster ? Infinity : inherited, s.build.max, ...supported);
+  return s.identity.clusterVersion?.() === 'new' ? sharedVersion(s, 0) : inheritedVersion(s);
+}
+
+/** The version of the group's cluster (rules 3 and 4). Absent members supported it when the cluster got it. */
+export function inheritedVersion(s: Readonly<ConsensusState>): number {
+  const version = s.identity.clusterVersion?.();
+  return typeof version === 'number' ? Math.min(version, sharedVersion(s, Infinity)) : 0;
+}
+
+/** @param ofAbsent The highest version of a member whose build is not known. */
+function sharedVersion(s: Readonly<ConsensusState>, ofAbsent: number): number {
+  return Math.min(s.build.max, ...s.others().map(({ id }) => s.peerBuilds.get(id)?.max ?? ofAbsent));
 }

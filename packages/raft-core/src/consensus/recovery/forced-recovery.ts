@@ -10,7 +10,7 @@ import { catchUpTerm } from '../election/election.js';
 import { RESTORE_TERM_GAP } from '../election/first-entries.js';
 import { isVoter } from '../quorum.js';
 import { configurationEntry } from '../replication/append.js';
-import { initialVersion, raised } from '../membership/raise.js';
+import { inheritedVersion, raised } from '../membership/raise.js';
 import type { ConsensusState } from '../state.js';
 
 /** What the caller of a recovery has seen. */
@@ -81,7 +81,7 @@ export function planRecovery(s: Readonly<ConsensusState>, address: string, recov
   for (const id of [node, ...learners.map((learner) => learner.id)]) removed.delete(id);
   const { priority } = findMember(former, node) ?? {};
   const next = {
-    ...raised(former, s.build, initialVersion(s)),
+    ...raised(former, s.build, inheritedVersion(s)),
     voters: [{ id: node, address, store, ...(priority !== undefined && { priority }) }],
     outgoing: [],
     learners,

@@ -1,5 +1,5 @@
 import { isPending } from '../../consensus/identity/auto-bootstrap.js';
-import { BLANK_CONFIGURATION } from '../../model/configuration.js';
+import { BLANK_CONFIGURATION, isBlank } from '../../model/configuration.js';
 import {
   AbortedError,
   ClosedError,
@@ -128,7 +128,8 @@ export class HostGroups {
   readonly #bootstrapWriter: BootstrapWriter;
   /** The initial members of the groups in the host's options, if they bootstrap automatically. */
   readonly #initialMembers: readonly NodeId[] | undefined;
-  readonly #mayBeginCluster: boolean;
+  /** False once the store, a caller or a group that no longer runs has shown that the cluster exists. */
+  #mayBeginCluster: boolean;
   readonly #removalDates = new RemovalDates(() => dateOf(this.#deps.options.clock));
   #listenUntil = 0;
   #isClosed = false;
@@ -147,7 +148,8 @@ export class HostGroups {
     const { initial, members } = deps.options;
     this.#initialMembers =
       initial === 'new' && !isBootstrapRecord(members) ? members.map(({ id }) => nodeId(id)) : undefined;
-    this.#mayBeginCluster = initial === 'new' && !classifyStore(stored).hasBootstrapped;
+    const { kind, hasBootstrapped, hasJoinedShards } = classifyStore(stored);
+    this.#mayBeginCluster = initial === 'new' && kind !== 'vacated' && !hasBootstrapped && !hasJoinedShards;
     this.#bootstrapWriter = new BootstrapWriter({ clock: deps.options.clock, storage: deps.storage }, deps.disk);
     this.#missing = new MissingGroups(deps.services.events, (group) => this.#stateOf(group));
   }
@@ -286,7 +288,10 @@ export class HostGroups {
     return this.#serialize(id, async () => {
       const { options } = this.#deps;
       const group = options.checkGroup(id, groupOptions);
-      const version = Math.max(floorOf(this.#deps.build), groupOptions.clusterVersion ?? 0);
+      if (groupOptions.clusterVersion !== undefined) this.#mayBeginCluster = false;
+      // The version that `init` has chosen is stored, as in `load`.
+      const chosen = this.#isClusterNew() ? options.cluster.initialVersion : groupOptions.clusterVersion;
+      const version = Math.max(floorOf(this.#deps.build), chosen ?? 0);
       const configuration = initialConfigurationOf(id, groupOptions, options, group.settings, version);
       const replica = replicaOf(id, groupOptions, options.id);
       const former = this.#deps.storage.numberOf(id);
@@ -442,14 +447,25 @@ export class HostGroups {
 
   /** See `Identity.clusterVersion`. The first group that has had a leader stands for the cluster, as `main` does. */
   readonly #clusterVersion = (): number | 'new' => {
-    let isNew = this.#mayBeginCluster;
     for (const { consensus } of this.drivers.values()) {
       const { index, configuration } = consensus.state.configurations.current;
       if (index > 0) return configuration.clusterVersion;
-      isNew &&= !consensus.state.late;
     }
-    return isNew ? (this.#deps.options.cluster.initialVersion ?? 'new') : 0;
+    return this.#isClusterNew() ? (this.#deps.options.cluster.initialVersion ?? 'new') : 0;
   };
+
+  /** Whether this host is an initial member, and has seen no sign that its cluster has begun. */
+  #isClusterNew(): boolean {
+    if (!this.#mayBeginCluster) return false;
+    for (const driver of this.drivers.values()) if (this.#provesCluster(driver)) return false;
+    return true;
+  }
+
+  /** An initial group is blank only if its bootstrap record names a directory that this host has lost. */
+  #provesCluster({ id, consensus }: GroupDriver): boolean {
+    const { configurations, configuration, late } = consensus.state;
+    return configurations.current.index > 0 || late || (isBlank(configuration) && this.#deps.options.groups.has(id));
+  }
 
   #add(driver: GroupDriver): RaftGroup {
     const group = new RaftGroup(driver, this.#end);
@@ -492,6 +508,7 @@ export class HostGroups {
     this.#deps.services.contactsChanged(id, []);
     if (driver.applier.busy) this.#abandoned.add(driver.applier.app);
     this.#deps.services.turns.delete(driver);
+    if (this.#provesCluster(driver)) this.#mayBeginCluster = false;
     this.drivers.delete(id);
     this.running.delete(id);
     this.#stopped.set(id, undefined);

@@ -40,7 +40,7 @@ export interface NewGroupOptions extends GroupOptions {
    * only with such a number, and with `initial: 'existing'`. Default: 0.
    */
   readonly replica?: number;
-  /** @internal The version of the cluster, for a host whose other groups may not show it. */
+  /** @internal The version of a cluster that has begun, for a host whose other groups may not show it. */
   readonly clusterVersion?: number;
 }
 

@@ -21,9 +21,15 @@ function revokes(time: number | undefined, certificateDate: number): time is num
   return time !== undefined && certificateDate + 1_000 <= time;
 }
 
-/** The commit index may lag after a start, but each configuration before the current one is committed. */
-function committedRemoval({ configurations, commitIndex }: State, node: NodeId): Removal | undefined {
-  return removalOf(configurations.at(Math.max(commitIndex, configurations.current.index - 1)).configuration, node);
+/**
+ * The commit index may lag after a start, but a configuration proves that the one before it is committed (rule 7).
+ * The first entry of a term proves nothing: it may raise the cluster version above an uncommitted change.
+ */
+function committedRemoval({ configurations, commitIndex, log }: State, node: NodeId): Removal | undefined {
+  let { index } = configurations.current;
+  while (index > commitIndex && index > log.baseIndex && log.termAt(index - 1) !== log.termAt(index))
+    index = Math.min(index - 1, configurations.at(index - 1).index);
+  return removalOf(configurations.at(Math.max(commitIndex, index - 1)).configuration, node);
 }
 
 /** A removed leader still hands over, and a removed follower still gets the entry that removes it. */
