@@ -90,10 +90,12 @@ export const restoreRule: Rule<RestoreSource> = rule(
 
 const clusterRule: Rule<ClusterOption> = (value) => {
   const cluster = isObject(value) ? value : {};
-  warnOfUnknownOptions('cluster', cluster, { id: true, name: true, token: true });
+  const { initialVersion, ...documented } = cluster;
+  warnOfUnknownOptions('cluster', documented, { id: true, name: true, token: true });
   const { id, name, token } = cluster;
-  if ('id' in cluster) return { id: clusterId(id as string) };
-  if (typeof name === 'string' && name !== '' && typeof token === 'string') return { name, token };
+  const version = typeof initialVersion === 'number' && { initialVersion };
+  if ('id' in cluster) return { id: clusterId(id as string), ...version };
+  if (typeof name === 'string' && name !== '' && typeof token === 'string') return { name, token, ...version };
   throw new InvalidArgumentError('cluster needs a name and a token, both strings, or the id of a cluster to join');
 };
 

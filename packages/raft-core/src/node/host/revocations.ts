@@ -27,8 +27,7 @@ function revokes(time: number | undefined, certificateDate: number): time is num
  */
 function committedRemoval({ configurations, commitIndex, log }: State, node: NodeId): Removal | undefined {
   let { index } = configurations.current;
-  while (index > commitIndex && index > log.baseIndex && log.termAt(index - 1) !== log.termAt(index))
-    index = Math.min(index - 1, configurations.at(index - 1).index);
+  while (index > commitIndex && log.termAt(index - 1) !== log.termAt(index)) index = configurations.at(index - 1).index;
   return removalOf(configurations.at(Math.max(commitIndex, index - 1)).configuration, node);
 }
 
