@@ -592,8 +592,7 @@ export class FrameTransport implements Transport {
         onFailed: (_reason, refused, _cause, refuser) => {
           if (identity === undefined) resolve(dial.greeted);
           else if (refused === 'same_node') resolve(node === identity.node);
-          // An older build does not name itself, and may be any other node.
-          else resolve(refused === 'wrong_node' && (refuser === undefined ? node !== identity.node : refuser === node));
+          else resolve(refused === 'wrong_node' && refuser === node);
         },
       });
     });
@@ -607,11 +606,6 @@ export class FrameTransport implements Transport {
   /** A peer's counters are dropped once no connection to it is kept. */
   traffic(): ReadonlyMap<NodeId, PeerTraffic> {
     return this.#peers?.traffic() ?? new Map<NodeId, PeerTraffic>();
-  }
-
-  /** @internal */
-  certificateFailures(): ReadonlyMap<NodeId, string> {
-    return new Map([...this.certificateRefusals()].map(([id, { message }]) => [id, message]));
   }
 
   /** @internal */

@@ -15,8 +15,7 @@ import { SINCE } from './features.js';
 import { changedSettings, checkGroupSettings, GROUP_SETTING_NAMES, type GroupSettings } from './group-settings.js';
 import type { NodeId, StoreId } from './ids.js';
 import { recordRemovals, recordReturns } from './removals.js';
-import { hostOfReplica, isNumbered, REPLICA_IDS_SINCE, resolveMember } from './replica-ids.js';
-import { requireClusterVersion } from './versions.js';
+import { hostOfReplica, isNumbered, resolveMember } from './replica-ids.js';
 
 /** One operation on the membership. Several can be combined into one change. */
 export type MemberChange =
@@ -240,7 +239,6 @@ export function promotionGoal(configuration: Configuration, ids: readonly NodeId
 /**
  * Checks only members that are new or get a vote. An interrupted replacement may have left two members on one host,
  * and that must not block other changes.
- * @throws {ClusterVersionError} if a member has a number, and a build of this cluster version may not know numbers.
  * @throws {InvalidArgumentError} if two members would be on one host, which runs only one of them.
  */
 function checkReplicas(before: Configuration, goal: Configuration): void {
@@ -249,7 +247,6 @@ function checkReplicas(before: Configuration, goal: Configuration): void {
     memberIn(goal.voters, id) !== undefined && memberIn(before.voters, id) === undefined;
   for (const { id } of members) {
     if (findMember(before, id) !== undefined && !gainsVote(id)) continue;
-    if (isNumbered(id)) requireClusterVersion(REPLICA_IDS_SINCE, goal.clusterVersion, `the member id ${id}`);
     const host = hostOfReplica(id);
     const other = members.find((member) => member.id !== id && hostOfReplica(member.id) === host);
     if (other !== undefined)

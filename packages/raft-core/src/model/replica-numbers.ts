@@ -3,12 +3,11 @@
 // - A new number is above every number in the committed configuration, among its members and its removed ids. The
 //   configuration never forgets its highest number (see `recordRemovals`).
 // - A forced recovery may drop entries that have assigned numbers. So each era has numbers of its own.
-// - Only a host that the group has provably never had gets 0, which needs no later cluster version.
+// - Only a host that the group has provably never had gets 0.
 import { type Configuration, MAX_REMOVED, membersOf } from './configuration.js';
 import { InvalidArgumentError } from './errors.js';
 import { nodeId, type GroupId, type NodeId } from './ids.js';
-import { checkReplicaNumber, hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE } from './replica-ids.js';
-import { requireClusterVersion } from './versions.js';
+import { checkReplicaNumber, hostOfReplica, numberOfReplica } from './replica-ids.js';
 
 const NUMBERS_PER_ERA = 1e9;
 
@@ -58,7 +57,7 @@ export function presentNumber(
 /**
  * The number of a new replica on a host that has no member.
  * @param configuration Committed, and the newest one.
- * @throws {ClusterVersionError | InvalidArgumentError} if the group cannot have that number.
+ * @throws {InvalidArgumentError} if the group cannot have that number.
  */
 export function nextNumber(
   group: GroupId,
@@ -66,10 +65,9 @@ export function nextNumber(
   era: number,
   { id, after }: ReplicaRequest,
 ): number {
-  const { removed = [], clusterVersion } = configuration;
+  const { removed = [] } = configuration;
   const mayHaveForgotten = era > 0 || removed.length >= MAX_REMOVED;
   if (after === undefined && !mayHaveForgotten && removed.every((each) => hostOfReplica(each) !== id)) return 0;
-  requireClusterVersion(REPLICA_IDS_SINCE, clusterVersion, `the return of group ${group} to ${id}`);
   const used = [...membersOf(configuration).map((member) => member.id), ...removed].map(numberOfReplica);
   const replica = Math.max(...used, era * NUMBERS_PER_ERA, after ?? 0) + 1;
   // The host would refuse a number that does not fit into the stored name of the group.

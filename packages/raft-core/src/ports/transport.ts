@@ -230,8 +230,6 @@ export interface Transport {
   traffic?(): ReadonlyMap<NodeId, PeerTraffic>;
 
   /** @internal The peers whose latest dial has failed on a certificate, and why. They may still be connected. */
-  certificateFailures?(): ReadonlyMap<NodeId, string>;
-  /** @internal The same, with each reason as a field. */
   certificateRefusals?(): ReadonlyMap<NodeId, Failure>;
 
   /** @internal The connections of clients, and their limit. Undefined before the start. */

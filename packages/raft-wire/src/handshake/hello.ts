@@ -57,7 +57,7 @@ export interface HelloRefused {
   readonly reason: RefusalReason;
   /** Human-readable. Truncated to 1,024 bytes of UTF-8 when encoded. */
   readonly message: string;
-  /** With `wrong_node`: the node that refuses. Older builds leave it out. */
+  /** With `wrong_node`: the node that refuses. */
   readonly node?: NodeId;
   /** Narrows `wrong_cluster` and `unauthenticated`. Older builds leave it out. */
   readonly grounds?: Grounds;

@@ -226,11 +226,6 @@ export class PeerLink implements PeerSessionEvents {
     else if (this.#primary === undefined) this.certificateRefusal = undefined;
   }
 
-  /** @internal The message of `certificateRefusal`. */
-  get certificateFailure(): string | undefined {
-    return this.certificateRefusal?.message;
-  }
-
   #onDialFailed(reason: string, address: string, kind?: string): void {
     this.#context.onRefused(reason, address, { kind, dialled: this.id });
     if (this.#primary === undefined && !this.#useStandby()) this.#goDown(reason, kind);

@@ -1,9 +1,6 @@
 import { errorMessage } from '../../internal/error-message.js';
-import type { FailedCheck, HostCondition, NodeStatus } from '../../model/service.js';
+import type { FailedCheck } from '../../model/service.js';
 import { warnOnce } from '../../internal/warn-once.js';
-
-/** The wire format's limit on the value of a setting. */
-const MAX_TEXT = 1024;
 
 /** Something that a host reports about itself. Its fields are read after each `problem`, so they may be getters. */
 export interface ProblemCheck {
@@ -45,14 +42,4 @@ export function failedChecks(checks: readonly ProblemCheck[]): FailedCheck[] {
       ...(Array.isArray(peers) && { peers: peers.map(String) }),
     };
   });
-}
-
-/** Released builds read the failed checks from the settings `files` and `notes`. */
-export function withCondition(status: NodeStatus, condition: HostCondition): NodeStatus {
-  const { problems = [] } = condition;
-  const settings = ['files', 'notes'].flatMap((name) => {
-    const texts = problems.filter((each) => (each.name === 'files') === (name === 'files')).map(({ text }) => text);
-    return texts.length === 0 ? [] : { name, value: texts.join('; ').slice(0, MAX_TEXT) };
-  });
-  return { ...status, ...condition, settings: [...status.settings, ...settings] };
 }

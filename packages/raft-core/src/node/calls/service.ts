@@ -21,7 +21,6 @@ import type { Events, HostEvents } from '../events.js';
 import { keepState } from '../group/keep-state.js';
 import type { GroupDriver } from '../group/group-driver.js';
 import type { RaftGroup } from '../group/group.js';
-import { withCondition } from './host-problems.js';
 import type { Mounts } from './mounts.js';
 import type { WriteCaller, WriteResult } from '../group/proposals.js';
 import type { ReadCaller, ReadResult } from '../group/read-queue.js';
@@ -104,7 +103,7 @@ export class Service {
           .then((info) => ({ type: 'session', ...info }));
       }
       case 'status':
-        return Promise.resolve({ type: 'status', status: withCondition(group.status(), this.#condition()) });
+        return Promise.resolve({ type: 'status', status: { ...group.status(), ...this.#condition() } });
       case 'changeMembership': {
         const { changes, expected, force, addReplica } = request;
         const caller = { timeout: context.remaining, signal: context.signal };

@@ -243,8 +243,7 @@ export class RaftGroup {
    *
    * It is safe to repeat: if the host is a member already, it resolves with that member's number. A host that the group
    * has never had gets 0. A later replica has a member id such as `n3.1`.
-   * @throws {ClusterVersionError} if the group returns to a host below cluster version 5: see `raiseClusterVersion`.
-   * @throws {RaftError} as `changeMembership`. An older build refuses with `InvalidArgumentError`.
+   * @throws {RaftError} as `changeMembership`. A leader of 0.3.0 refuses with `InvalidArgumentError`.
    */
   async addReplica(
     host: Pick<MemberOption, 'id' | 'address'>,

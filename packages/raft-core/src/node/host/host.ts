@@ -1,7 +1,7 @@
 import { GroupNotFoundError, RaftError, type StorageFailedError } from '../../model/errors.js';
 import { nodeId, type ClusterId, type GroupId, type NodeId } from '../../model/ids.js';
 import { NO_GROUP, type ReceivedEnvelope } from '../../model/messages.js';
-import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from '../../model/replica-ids.js';
+import { hostOfReplica, numberOfReplica, replicaId } from '../../model/replica-ids.js';
 import { envelopeGroup, parseEnvelopeGroup } from '../../model/replica-names.js';
 import type { BackupStatus, FailedCheck, HostCondition, NodeStatus } from '../../model/service.js';
 import { BUILD_VERSIONS, type VersionRange } from '../../model/versions.js';
@@ -360,9 +360,8 @@ export class RaftHost {
       clusterName: 'name' in options.cluster ? options.cluster.name : undefined,
       requests: {
         request: (to, group, request, timeout) => {
-          const name = this.#envelopeGroup(to, group);
-          if (name === undefined || this.#excludes(group, to)) return Promise.resolve(undefined);
-          return this.#requests.request(hostOfReplica(to), name, request, timeout);
+          if (this.#excludes(group, to)) return Promise.resolve(undefined);
+          return this.#requests.request(hostOfReplica(to), this.#envelopeGroup(to, group), request, timeout);
         },
       },
       peersUp: { has: (member) => this.#peersUp.has(hostOfReplica(member)) },
@@ -390,8 +389,7 @@ export class RaftHost {
       send: (member, group, message) => {
         if (message.type !== 'memberRemoved' && this.#excludes(group, member)) return;
         const to = hostOfReplica(member);
-        const name = this.#envelopeGroup(member, group);
-        if (name !== undefined) this.#outbox.add(to, name, this.#liveness.stamp(to, message));
+        this.#outbox.add(to, this.#envelopeGroup(member, group), this.#liveness.stamp(to, message));
       },
       companionsChanged: (group, peers) => {
         this.#liveness.set(group, peers.map(hostOfReplica));
@@ -405,10 +403,8 @@ export class RaftHost {
     };
   }
 
-  /** Undefined if the message cannot be sent: a build without replica ids would close the connection. */
-  #envelopeGroup(to: NodeId, group: GroupId): GroupId | undefined {
-    const name = envelopeGroup(group, this.#replicas.numberOf(group), numberOfReplica(to));
-    return name === group || (this.#groups.peerOf(to)?.build.max ?? 0) >= REPLICA_IDS_SINCE ? name : undefined;
+  #envelopeGroup(to: NodeId, group: GroupId): GroupId {
+    return envelopeGroup(group, this.#replicas.numberOf(group), numberOfReplica(to));
   }
 
   #excludes(group: GroupId, member: NodeId): boolean {
