@@ -1,10 +1,11 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { RESTORE_TERM_GAP } from '../../src/consensus/election/first-entries.js';
-import { command, Net, type NetOptions } from '../support/net.js';
+import { BUILD_VERSIONS } from '../../src/model/versions.js';
+import { command, Net, type NetOptions, RELEASED_BUILD, voters } from '../support/net.js';
 
 const IDS = ['a', 'b', 'c'];
-const commandAfterRestore = () => ({ payload: command('R').payload, clusterVersion: 2 });
+const commandAfterRestore = () => ({ payload: command('R').payload, clusterVersion: 11 });
 
 /** Starts all nodes again as `raftctl recover` and a restore leave them. */
 function restore(net: Net, how?: 'loading'): void {
@@ -33,7 +34,7 @@ describe("the app's command after a restore", () => {
     net.advance(200);
     for (const node of net.nodes.values()) {
       expect(node.committedLog).to.equal('c-xcR-y');
-      expect(node.state.configuration.clusterVersion).to.equal(2);
+      expect(node.state.configuration.clusterVersion).to.equal(11);
     }
   });
 
@@ -59,6 +60,26 @@ describe("the app's command after a restore", () => {
     }
     for (const id of IDS) net.restart(id);
     expect(net.elect('b').log).to.equal('c-xcR-');
+  });
+
+  it('is appended by the next leader if only the raises of two leaders have survived', () => {
+    const net = used({
+      commandAfterRestore: () => ({ ...commandAfterRestore(), clusterVersion: 6 }),
+      configuration: { ...voters(...IDS), clusterVersion: 1 },
+      build: RELEASED_BUILD,
+    });
+    restore(net);
+    for (const leader of ['a', 'b']) {
+      net.elect(leader);
+      for (const [id, node] of net.nodes) {
+        net.crash(id);
+        node.disk.length -= 2;
+        node.noted = 0;
+        node.build = BUILD_VERSIONS;
+      }
+      for (const id of IDS) net.restart(id);
+    }
+    expect(net.elect('c').log).to.equal('c-xccR-');
   });
 
   it('waits for the state of its leader, if it depends on that', () => {
@@ -87,6 +108,6 @@ describe("the app's command after a restore", () => {
     const net = used({});
     restore(net);
     const leader = net.elect('b');
-    expect([leader.log, leader.state.configuration.clusterVersion]).to.deep.equal(['c-x-', 1]);
+    expect([leader.log, leader.state.configuration.clusterVersion]).to.deep.equal(['c-x-', 10]);
   });
 });

@@ -41,7 +41,7 @@ function force(
   inspected = seen(net, id),
   keepsMembers = false,
 ): void {
-  const recovery = { ...inspected, survivors, keepsMembers, removed: [], commands: [], clusterVersion: 7 };
+  const recovery = { ...inspected, survivors, keepsMembers, removed: [], commands: [] };
   net.step(id, { type: 'beginEra', now: net.now, ...planRecovery(net.node(id).state, `mem:${id}`, recovery) });
   net.sync(id);
 }
@@ -202,8 +202,9 @@ describe('rule 26: a forced recovery', () => {
       removals: [{ id: nodeId('c'), time: 5, returned: true as const }],
     };
     const identity = { ...state.identity, date: () => 9 };
-    const joint = { log: state.log, term: state.term, configuration, identity } as unknown as typeof state;
-    const recovery = { ...seen(net, 'a'), keepsMembers: true, removed: [], commands: [], clusterVersion: 7 };
+    const { log, term, build } = state;
+    const joint = { log, term, build, configuration, identity } as unknown as typeof state;
+    const recovery = { ...seen(net, 'a'), keepsMembers: true, removed: [], commands: [] };
     net.step('a', { type: 'beginEra', now: net.now, ...planRecovery(joint, 'mem:a', recovery) });
     const { learners, removals = [], removed } = state.configuration;
     expect(learners.map(({ id, promoting }) => `${id} ${promoting === true}`)).to.eql(['b true', 'c true', 'e false']);

@@ -168,7 +168,7 @@ describe('a group at rest', () => {
 
   it('keeps sending heartbeats to an older build instead of letting it rest', () => {
     const net = new Net(IDS, { rests: true });
-    net.node('c').build = { min: 1, max: 1 };
+    net.node('c').build = { min: 1, max: 10 };
     net.down('a', 'c');
     net.up('a', 'c');
     net.elect('a');

@@ -11,7 +11,7 @@ const RECORD: SnapshotRecord = {
   index: 10,
   term: 2,
   time: 77,
-  configuration: voters('a'),
+  configuration: { ...voters('a'), clusterVersion: 1 },
   configurationIndex: 4,
   size: 1000,
   checksum: 0xdead_beef,

@@ -25,7 +25,7 @@ const isUnreadable: CheckEmpty = async ({ skipsUnreadableArchive }) => {
   if (skipsUnreadableArchive !== true) throw new UnavailableError('it cannot be read', 'not_applied');
 };
 
-describe('init, with members that have archives', () => {
+describe('init', () => {
   const members = IDS.map((id) => ({ id, address: `mem:${id}` }));
   let clock: ManualClock;
   let end: AbortController;
@@ -33,9 +33,13 @@ describe('init, with members that have archives', () => {
   let waits: Promise<unknown>[];
   /** The members whose wait has ended with a cluster. */
   let begun: string[];
+  let initialVersion: number | undefined;
+  /** The member that does not state its highest cluster version, like 0.4.0. */
+  let released: string | undefined;
 
   beforeEach(() => {
     [clock, end, transports, waits, begun] = [new ManualClock(), new AbortController(), new Map(), [], []];
+    initialVersion = released = undefined;
   });
   afterEach(async () => {
     const ended = Promise.allSettled(waits);
@@ -49,7 +53,10 @@ describe('init, with members that have archives', () => {
       const handlers = transports.get(address)?.handlers;
       if (handlers === undefined) throw new UnavailableError('no node listens', 'not_applied');
       const context = { signal, remaining: undefined, traceparent: undefined, credential: undefined, forwarded: false };
-      return await raceAbort(handlers.onCall(request, context), signal);
+      const response = await raceAbort(handlers.onCall(request, context), signal);
+      if (address !== `mem:${released}` || response.type !== 'invoke') return response;
+      const text = new TextDecoder().decode(response.value).replace(/,"maxVersion":\d+/, '');
+      return { ...response, value: new TextEncoder().encode(text) };
     };
     return { call, close: async () => undefined } as ClientConnection;
   }
@@ -61,7 +68,11 @@ describe('init, with members that have archives', () => {
     const storage = new TestStorage(storeOf(id)).open();
     const hooks = checkEmpty && { checkEmpty, onListening: () => undefined };
     const options = { id, members, storage, clients, clock, hooks, restore, signal: end.signal };
-    waits.push(waitForInit({ ...options, transport: () => transport }).then(() => begun.push(id)));
+    const wait = waitForInit({ ...options, transport: () => transport }).then(({ cluster }) => {
+      begun.push(id);
+      initialVersion = cluster.initialVersion;
+    });
+    waits.push(wait);
   }
 
   /** Sends the command to `a`. Returns `CREATED`, or the error as text. */
@@ -76,6 +87,20 @@ describe('init, with members that have archives', () => {
     expect(begun).to.deep.equal((await result) === CREATED ? ['a'] : []);
     return await result;
   }
+
+  for (const [version, what, request, old] of [
+    [11, 'by default', {}, undefined],
+    [11, 'if the request allows more', { maxVersion: 12 }, undefined],
+    [10, 'if the request allows no more', { ...SKIP, maxVersion: 10 }, undefined],
+    [10, 'if the request wants less', { maxVersion: 1 }, undefined],
+    [10, 'if a member does not state its highest', {}, 'c'],
+  ] as const)
+    it(`chooses cluster version ${version} ${what}`, async () => {
+      released = old;
+      for (const id of IDS) start(id);
+      expect(await init(request)).to.equal(CREATED);
+      expect(initialVersion).to.equal(version);
+    });
 
   it('lets each member check its own archive, with the request of the operator', async () => {
     const checks: [string, InitRequest][] = [];
@@ -122,5 +147,6 @@ describe('init, with members that have archives', () => {
     start('a', undefined, () => encodeResource(header, [], []));
     for (const id of ['b', 'c']) start(id, hasBackup);
     expect(await init()).to.equal(CREATED);
+    expect(initialVersion).to.equal(11);
   });
 });

@@ -6,7 +6,7 @@ import type { ConsensusMessage } from '../../src/model/messages.js';
 import { UnknownEntryError } from '../../src/model/errors.js';
 import { decodeNotes, type Notes } from '../../src/model/notes.js';
 import type { HardState, SnapshotRecord } from '../../src/model/state.js';
-import { BUILD_VERSIONS, type PeerBuild } from '../../src/model/versions.js';
+import { BUILD_VERSIONS, CLUSTER_VERSION, type PeerBuild } from '../../src/model/versions.js';
 import { Consensus } from '../../src/consensus/consensus.js';
 import type { Effect, Input } from '../../src/consensus/effects.js';
 import { initialSnapshotRecord } from '../../src/node/bootstrap/bootstrap.js';
@@ -33,13 +33,20 @@ export interface NetOptions {
    */
   readonly unbound?: readonly string[] | undefined;
   readonly seed?: number;
+  /** Of all initial members. Default: this build. */
+  readonly build?: PeerBuild | undefined;
   /** Whether the builds support resting groups. By default they do not. */
   readonly rests?: boolean;
   /** Whether the nodes know their initial members, as the groups in the options of a host do. */
   readonly knowsInitialMembers?: boolean;
   readonly commandAfterRestore?: RaftApp['commandAfterRestore'];
   readonly restoreNeedsState?: boolean | undefined;
+  /** Dates the removals. */
+  readonly date?: (() => number) | undefined;
 }
+
+/** Like 0.4.0, it leaves a group below the floor. */
+export const RELEASED_BUILD: PeerBuild = { min: 1, max: 10, floor: 1 };
 
 const BASE: Partial<ConsensusOptions> = { heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 2000 };
 
@@ -64,7 +71,7 @@ export function voters(...ids: string[]): Configuration {
     voters: ids.map((id) => ({ id: nodeId(id), address: `mem:${id}` })),
     outgoing: [],
     learners: [],
-    clusterVersion: 1,
+    clusterVersion: CLUSTER_VERSION,
   };
 }
 
@@ -163,7 +170,7 @@ export class Net {
   readonly #options: ConsensusOptions;
   readonly #own: NonNullable<NetOptions['own']>;
   readonly #initialConfiguration: Configuration;
-  readonly #restore: Pick<NetOptions, 'commandAfterRestore' | 'restoreNeedsState'>;
+  readonly #identity: Pick<NetOptions, 'commandAfterRestore' | 'restoreNeedsState'> & { date?: () => number };
   readonly #initialMembers: NodeId[] | undefined;
   #seed: number;
   /** Called for every message as it is sent. */
@@ -173,7 +180,8 @@ export class Net {
 
   constructor(ids: readonly string[], input: NetOptions = {}) {
     this.#options = consensusOptions({ ...BASE, rest: input.rests === true, ...input.options });
-    this.#restore = { commandAfterRestore: input.commandAfterRestore, restoreNeedsState: input.restoreNeedsState };
+    const { commandAfterRestore, restoreNeedsState, date } = input;
+    this.#identity = { commandAfterRestore, restoreNeedsState, ...(date && { date }) };
     this.#own = input.own ?? {};
     this.#seed = input.seed ?? 1;
     this.#initialMembers = input.knowsInitialMembers === true ? ids.map(nodeId) : undefined;
@@ -184,8 +192,10 @@ export class Net {
     for (const name of ids) {
       const id = nodeId(name);
       const snapshot = initialSnapshotRecord(bound.includes(name) ? record : configuration);
-      const node = new NetNode(id, this.#make(id, storeOf(name), { term: 0, votedFor: undefined }, snapshot), snapshot);
-      if (input.rests === true) node.build = { ...BUILD_VERSIONS, rests: true };
+      const { build = BUILD_VERSIONS } = input;
+      const core = this.#make(id, storeOf(name), { term: 0, votedFor: undefined }, snapshot, undefined, build);
+      const node = new NetNode(id, core, snapshot);
+      node.build = input.rests === true ? { ...build, rests: true } : build;
       this.nodes.set(name, node);
     }
     for (const node of this.nodes.values()) this.perform(node, node.core.start());
@@ -202,7 +212,7 @@ export class Net {
     remembered: { commitIndex?: number; notes?: Notes } = {},
   ): Consensus {
     return new Consensus(
-      { node: id, store, build, initialMembers: this.#initialMembers, ...this.#restore },
+      { node: id, store, build, initialMembers: this.#initialMembers, ...this.#identity },
       { hardState, snapshot, base, ...remembered },
       consensusOptions(this.#own[id], this.#options),
       this.#seed++,

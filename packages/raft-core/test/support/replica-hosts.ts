@@ -102,7 +102,7 @@ export class Hosts extends SnapshotCluster {
   }
 }
 
-export async function hosts(settings: NodeSettings & { version?: number; isShared?: boolean } = {}): Promise<Hosts> {
+export async function hosts(settings: NodeSettings & { isShared?: boolean } = {}): Promise<Hosts> {
   const cluster = new Hosts(['a', 'b', 'c'], settings);
   if (settings.isShared === true) cluster.share();
   await cluster.up();
@@ -110,7 +110,6 @@ export async function hosts(settings: NodeSettings & { version?: number; isShare
   for (const name of 'abc')
     await cluster.end(cluster.host(name).createGroup(X, { initial: 'new', members, app: cluster.newApp(name) }));
   await cluster.writeText('first');
-  await cluster.end((await cluster.leaderOfX()).raiseClusterVersion(settings.version ?? 5));
   await cluster.lead('a');
   return cluster;
 }

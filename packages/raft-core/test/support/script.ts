@@ -5,7 +5,8 @@ import { nodeId } from '../../src/model/ids.js';
 import { checkGroupSettings } from '../../src/model/group-settings.js';
 import type { ConfigurationChange } from '../../src/model/membership.js';
 import type { ConsensusMessage } from '../../src/model/messages.js';
-import { Net, voters, type NetNode, type Wire } from './net.js';
+import { CLUSTER_VERSION } from '../../src/model/versions.js';
+import { Net, RELEASED_BUILD, voters, type NetNode, type Wire } from './net.js';
 
 /** One step of a script: commands and their expected output. */
 export interface Block {
@@ -184,14 +185,14 @@ function describeConfiguration(configuration: Configuration): string {
   const parts = [incoming.length === 0 ? 'nobody' : list(incoming)];
   if (outgoing.length > 0) parts.push(`leaving ${list(outgoing)}`);
   if (learners.length > 0) parts.push(`learning ${list(learners)}`);
-  if (clusterVersion !== 1) parts.push(`version ${clusterVersion}`);
+  if (incoming.length > 0 && clusterVersion !== CLUSTER_VERSION) parts.push(`version ${clusterVersion}`);
   for (const [name, value] of Object.entries(settings)) parts.push(`${name} ${String(value)}`);
   return parts.join(', ');
 }
 
 /**
  * Parses `add:d`, `learn:d`, `remove:b`, `promote:d`, `demote:b`, `replace:b=d`, `renew:b`, `move:b=there`,
- * `prioritize:b=3`, `set:leases=true` or `raise:2`.
+ * `prioritize:b=3`, `set:leases=true` or `raise:11`.
  */
 function parseChange(word: string): ConfigurationChange {
   const [type = '', rest = ''] = word.split(':');
@@ -269,11 +270,13 @@ export class ScriptRunner {
     const learners: string[] = [];
     const outgoing: string[] = [];
     let unbound: string[] | undefined;
+    let released: number | undefined;
     for (const word of words) {
       const [key = '', value] = word.split('=');
       if (key === 'learners') learners.push(...(value ?? '').split(','));
       else if (key === 'outgoing') outgoing.push(...(value ?? '').split(','));
       else if (key === 'unbound') unbound = (value ?? '').split(',');
+      else if (key === 'released') released = Number(value);
       else if (value !== undefined) options[key] = Number(value);
       else ids.push(key);
     }
@@ -281,9 +284,15 @@ export class ScriptRunner {
       ...voters(...ids),
       learners: voters(...learners).voters,
       outgoing: voters(...outgoing).voters,
+      clusterVersion: released ?? CLUSTER_VERSION,
     };
     const all = [...new Set([...ids, ...learners, ...outgoing])];
-    this.#net = new Net(all, { configuration, options, unbound });
+    this.#net = new Net(all, {
+      configuration,
+      options,
+      unbound,
+      build: released === undefined ? undefined : RELEASED_BUILD,
+    });
     this.#net.trace = (node, effect) => {
       const line = describeEffect(node.id, effect);
       if (line !== undefined) this.#out.push(line);
@@ -397,7 +406,7 @@ export class ScriptRunner {
         return;
       case 'build':
         this.#n.crash(a);
-        this.#n.node(a).build = { min: 1, max: Number(b) };
+        this.#n.node(a).build = b === 'released' ? RELEASED_BUILD : { min: 1, max: Number(b) };
         this.#n.restart(a);
         return;
       case 'wipe':

@@ -1,5 +1,5 @@
 import { RaftHost } from '../../src/node/host/host.js';
-import { nodeId, storeId, type GroupId, type NodeId } from '../../src/model/ids.js';
+import { nodeId, storeId, type StoreId, type GroupId, type NodeId } from '../../src/model/ids.js';
 import type { PeerMessage } from '../../src/model/messages.js';
 import type { ClusterOption } from '../../src/node/bootstrap/bootstrap.js';
 import type { HostLimits } from '../../src/node/limits.js';
@@ -153,11 +153,16 @@ export interface NodeSettings {
   /** The message size limit of its transport. Default: 1,000,000. */
   readonly maxMessageBytes?: number;
   readonly storedGroups?: HostOptions['storedGroups'];
+  /** Replaces `main` and `others`. */
+  readonly groups?: HostOptions['groups'];
+  /** Default: the cluster's nodes, without their stores. */
+  readonly members?: HostOptions['members'];
 }
 
 /** One node, with the state that survives its restarts. */
 export class SnapshotNode {
   readonly id: NodeId;
+  readonly store: StoreId;
   readonly storage: TestStorage;
   snapshots = new TestSnapshots();
   /** The host's events, as text. */
@@ -167,9 +172,10 @@ export class SnapshotNode {
   identity: PeerIdentity | undefined;
   handlers: TransportHandlers | undefined;
 
-  constructor(id: string) {
+  constructor(id: string, store = storeId(id.charCodeAt(0).toString(16).padEnd(32, '0'))) {
     this.id = nodeId(id);
-    this.storage = new TestStorage(storeId(id.charCodeAt(0).toString(16).padEnd(32, '0')));
+    this.store = store;
+    this.storage = new TestStorage(store);
   }
 
   get group(): RaftGroup {
@@ -229,6 +235,8 @@ export class SnapshotCluster {
       build,
       maxMessageBytes = 1_000_000,
       storedGroups,
+      groups,
+      members = this.#ids.map((each) => ({ id: each, address: `mem:${each}` })),
     } = { ...this.#settings, ...settings };
     node.app = app ?? new ListApp();
     node.events = [];
@@ -237,10 +245,12 @@ export class SnapshotCluster {
         id,
         cluster,
         initial,
-        members: this.#ids.map((each) => ({ id: each, address: `mem:${each}` })),
-        groups: Object.fromEntries(
-          Object.entries({ main: node.app, ...others }).map(([name, each]) => [name, { app: each }]),
-        ),
+        members,
+        groups:
+          groups ??
+          Object.fromEntries(
+            Object.entries({ main: node.app, ...others }).map(([name, each]) => [name, { app: each }]),
+          ),
         ...(compaction === undefined ? undefined : { compaction }),
         ...(storedGroups === undefined ? undefined : { storedGroups }),
         transport: this.#transport(node, maxMessageBytes),

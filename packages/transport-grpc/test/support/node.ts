@@ -75,10 +75,11 @@ export class Node implements TransportHandlers {
     options: GrpcTransportOptions = {},
     incarnation = 1,
     services?: readonly ServiceDescription[],
+    differences: Partial<LocalIdentity> = {},
   ): Promise<Node> {
     const node = new Node(id, options);
     if (services !== undefined) node.services = services;
-    await node.transport.start(identity(id, incarnation), node);
+    await node.transport.start({ ...identity(id, incarnation), ...differences }, node);
     return node;
   }
 

@@ -97,16 +97,6 @@ describe('addReplica', () => {
     await cluster.close();
   });
 
-  it('adds a new host below cluster version 5, but says that a return needs that version', async () => {
-    const cluster = await hosts({ version: 4 });
-    expect(await addReplica(cluster, 'd')).to.equal(0);
-    await leave(cluster, 'c');
-    expect(await cluster.end(request(cluster, 'c')).catch(String)).to.match(
-      /ClusterVersionError: the return of group x to c needs cluster version 5.*raise it/,
-    );
-    await cluster.close();
-  });
-
   it('has a way on for a host that has deleted its replica while that was a member', async () => {
     const cluster = await hosts();
     await cluster.comeBack('c', 7);
@@ -145,7 +135,7 @@ describe('addReplica', () => {
     const lost = await cluster.end(cluster.x('b').addReplica(hostOf('d'), { after: 0 }));
     for (const name of 'bc') await cluster.stop(name);
     const { lastIndex, lastTerm, term } = cluster.x('a').status();
-    const recovery = { lastIndex, lastTerm, term, removed: [], clusterVersion: 5, commands: [] };
+    const recovery = { lastIndex, lastTerm, term, removed: [], commands: [] };
     await cluster.end(cluster.host('a').recoverGroup(X, recovery));
     await cluster.leaderOfX();
     expect(await addReplica(cluster, 'd')).to.be.above(lost.replica);

@@ -18,11 +18,13 @@ import { ManualClock } from '../../support/manual-clock.js';
 import { peerIdentity } from '../../support/test-transport.js';
 import { ListApp, SnapshotCluster, type SnapshotNode } from '../../support/snapshot-cluster.js';
 
-const NEXT = { min: 1, max: 2 };
+const NEXT = { min: 1, max: 11 };
+/** A cluster that was upgraded, and not raised. */
+const UPGRADED = { name: 'test', token: '', initialVersion: 10 };
 const LEASES = new Map<string, SettingValue>([['group.leases', true]]);
 
 async function up(build = NEXT): Promise<{ cluster: SnapshotCluster; leader: SnapshotNode; others: SnapshotNode[] }> {
-  const cluster = new SnapshotCluster(['a', 'b', 'c'], { build });
+  const cluster = new SnapshotCluster(['a', 'b', 'c'], { build, cluster: UPGRADED });
   const leader = await cluster.up();
   return { cluster, leader, others: [...cluster.nodes.values()].filter((node) => node !== leader) };
 }
@@ -97,16 +99,16 @@ describe('settings of the group', () => {
 describe('a build that does not know the version of its cluster', () => {
   it('does not start', async () => {
     const { cluster, leader, others } = await up();
-    expect(await ending(cluster, leader.group.raiseClusterVersion(2))).to.have.property('index');
+    expect(await ending(cluster, leader.group.raiseClusterVersion(11))).to.have.property('index');
     const [other] = others;
     if (other === undefined) throw new Error('no other node');
     await cluster.clock.advance(300);
-    expect(other.group.status().clusterVersion).to.equal(2);
+    expect(other.group.status().clusterVersion).to.equal(11);
     await cluster.stop(other.id);
-    const failed = cluster.start(other.id, { build: { min: 1, max: 1 } });
+    const failed = cluster.start(other.id, { build: { min: 1, max: 10 } });
     expect(await ending(cluster, failed)).to.equal('UNKNOWN_ENTRY not_applied');
     await cluster.start(other.id);
-    expect(other.group.status().clusterVersion).to.equal(2);
+    expect(other.group.status().clusterVersion).to.equal(11);
     await cluster.close();
   });
 
@@ -115,7 +117,7 @@ describe('a build that does not know the version of its cluster', () => {
     const [other] = others;
     if (other === undefined) throw new Error('no other node');
     await cluster.stop(other.id);
-    expect(await ending(cluster, cluster.start(other.id, { build: { min: 2, max: 3 } }))).to.equal(
+    expect(await ending(cluster, cluster.start(other.id, { build: { min: 11, max: 12 } }))).to.equal(
       'UNKNOWN_ENTRY not_applied',
     );
     await cluster.close();
@@ -217,14 +219,14 @@ describe('a command that older builds do not know', () => {
 
     validate(payload: Uint8Array, { clusterVersion }: ValidationInfo): void {
       this.versions.push(clusterVersion);
-      if (payload[0] === 'N'.charCodeAt(0)) requireClusterVersion(2, clusterVersion, 'a new command');
+      if (payload[0] === 'N'.charCodeAt(0)) requireClusterVersion(11, clusterVersion, 'a new command');
     }
   }
 
   const command = (text: string): Uint8Array => new TextEncoder().encode(text);
 
   it('is refused, and nothing of it is appended, until the version of the cluster is raised', async () => {
-    const cluster = new SnapshotCluster(['a', 'b', 'c'], { build: NEXT });
+    const cluster = new SnapshotCluster(['a', 'b', 'c'], { build: NEXT, cluster: UPGRADED });
     const apps = new Map([...cluster.nodes.keys()].map((id) => [id, new NextApp()]));
     for (const [id, app] of apps) await cluster.start(id, { app });
     const leader = await cluster.leader();
@@ -232,9 +234,9 @@ describe('a command that older builds do not know', () => {
     expect(await ending(cluster, leader.group.write(command('New')))).to.equal('CLUSTER_VERSION not_applied');
     expect(leader.group.consensusState.log.lastIndex).to.equal(lastIndex);
     expect(await ending(cluster, leader.group.write(command('old')))).to.have.property('index');
-    await ending(cluster, leader.group.raiseClusterVersion(2));
+    await ending(cluster, leader.group.raiseClusterVersion(11));
     expect(await ending(cluster, leader.group.write(command('New')))).to.have.property('index');
-    expect(apps.get(leader.id)?.versions).to.deep.equal([1, 1, 2]);
+    expect(apps.get(leader.id)?.versions).to.deep.equal([10, 10, 11]);
     await cluster.clock.advance(300);
     for (const [id, { state }] of apps)
       expect(
@@ -245,7 +247,7 @@ describe('a command that older builds do not know', () => {
   });
 
   it('is also refused if the version drops again before it is appended', async () => {
-    const core = { role: 'leader', configuration: { clusterVersion: 2 }, commitIndex: 0, appliedIndex: 0 };
+    const core = { role: 'leader', configuration: { clusterVersion: 11 }, commitIndex: 0, appliedIndex: 0 };
     const app = new NextApp();
     const clock = new ManualClock();
     const writes = new GroupWrites({
@@ -268,7 +270,7 @@ describe('a command that older builds do not know', () => {
       new Promise((resolve, reject) => writes.write(command(text), {}, undefined, undefined, { resolve, reject }));
     const calls = ['New', 'old'].map((text) => write(text).catch((error: unknown) => error));
     // The entry that raised the version is overwritten. The command admitted before the raise is unaffected.
-    core.configuration = { clusterVersion: 1 };
+    core.configuration = { clusterVersion: 10 };
     const early = write('early');
     const handed: string[] = [];
     writes.propose((draft) => {

@@ -207,17 +207,6 @@ describe('a group that returns to a host', () => {
     await cluster.close();
   });
 
-  it('needs cluster version 5, and sends nothing to an older build', async () => {
-    const cluster = await hosts({ version: 4 });
-    expect(await cluster.change(add('d.1', 'learner'))).to.equal('CLUSTER_VERSION');
-    await cluster.end(cluster.x('a').raiseClusterVersion(5));
-    await cluster.join('d', { build: { min: 1, max: 4 } });
-    expect(await cluster.change(add('d.1', 'learner'))).to.equal('done');
-    await cluster.writeText('second');
-    expect(cluster.sent.filter(({ group }) => group.includes('.'))).to.deep.equal([]);
-    await cluster.close();
-  });
-
   it('has ids of one form only', async () => {
     for (const text of ['a.0', 'a.01', 'a.', '.1', 'a.1.2', 'a.b', 'a.1e3', `${'a'.repeat(60)}.1`])
       expect(() => memberId(text), text).to.throw(/not valid|more than/);
@@ -234,7 +223,7 @@ describe('a group that returns to a host', () => {
 describe('a group that is recovered while its host runs', () => {
   async function recover(cluster: Hosts): Promise<void> {
     const { lastIndex, lastTerm, term } = cluster.x('a').status();
-    const recovery = { lastIndex, lastTerm, term, removed: [], clusterVersion: 5, commands: [] };
+    const recovery = { lastIndex, lastTerm, term, removed: [], commands: [] };
     await cluster.end(cluster.host('a').recoverGroup(X, recovery));
     await cluster.until('a leads', () => cluster.x('a').status().role === 'leader');
   }
@@ -249,22 +238,6 @@ describe('a group that is recovered while its host runs', () => {
     await recover(cluster);
     const { session, index } = await cluster.end(cluster.x('a').session('open', 0));
     expect(lost).to.include(index).and.not.to.include(session);
-    await cluster.close();
-  });
-});
-
-describe('the cluster version of a group with a member that is down', () => {
-  it('goes up only if the caller ignores absent members', async () => {
-    const cluster = await hosts({ version: 4 });
-    await cluster.stop('c');
-    await cluster.until('c is not connected', () =>
-      cluster
-        .x('a')
-        .status()
-        .peers.some(({ connected }) => !connected),
-    );
-    expect(await cluster.change({ type: 'clusterVersion', version: 5 } as never)).to.equal('CLUSTER_VERSION');
-    expect(await cluster.change({ type: 'clusterVersion', version: 5, ignoresAbsent: true } as never)).to.equal('done');
     await cluster.close();
   });
 });

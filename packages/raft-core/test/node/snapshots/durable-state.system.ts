@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import { StorageFullError } from '../../../src/model/errors.js';
 import { groupId } from '../../../src/model/ids.js';
+import { CLUSTER_VERSION_MAX } from '../../../src/model/versions.js';
 import { openResource } from '../../../src/node/snapshots/format/resource.js';
 import type { PeerIdentity } from '../../../src/ports/transport.js';
 import { type AppFile, DurableApp } from '../../support/durable-app.js';
@@ -537,7 +538,7 @@ describe('an app with a durable state (rule 25)', () => {
       cluster: all,
       node,
       write,
-    } = await alone({}, { app: new DurableApp(undefined, { sinceClusterVersion: 2 }) });
+    } = await alone({}, { app: new DurableApp(undefined, { sinceClusterVersion: CLUSTER_VERSION_MAX + 1 }) });
     await write('one');
     await result(all, node.group.checkpoint());
     expect(appOf(node)).to.deep.include({ recorded: [], views: 1 });

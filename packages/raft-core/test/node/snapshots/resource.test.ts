@@ -28,7 +28,7 @@ const HEADER: ResourceHeader = {
   term: 3,
   time: 1234,
   configurationIndex: 2,
-  configuration: voters('a', 'b'),
+  configuration: { ...voters('a', 'b'), clusterVersion: 1 },
 };
 
 function joined(parts: readonly Uint8Array[]): Uint8Array {
