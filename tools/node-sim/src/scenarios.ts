@@ -8,6 +8,7 @@ import { simulateLocks } from './locks/simulate.js';
 import { simulateMoves } from './moves/simulate.js';
 import { simulateOperations } from './operations/simulate.js';
 import { simulateStaged } from './operations/staged.js';
+import { simulateUpgrade } from './operations/upgrade.js';
 import { simulateWeeks } from './operations/weeks.js';
 import { simulateReplicas } from './replicas/simulate.js';
 import { simulateSilence } from './silence/simulate.js';
@@ -29,4 +30,5 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   groups: { share: 0, run: simulateGroups },
   staged: { share: 0, run: simulateStaged },
   silence: { share: 0, run: simulateSilence },
+  upgrade: { share: 0, run: simulateUpgrade },
 };

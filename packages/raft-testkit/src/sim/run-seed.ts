@@ -87,6 +87,7 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   }
   if (cluster.kernel.violation === undefined) await durable?.checkAtEnd();
   await checkRecovered(cluster, scenario, newGroups);
+  upgrader?.check();
   if (cluster.kernel.violation === undefined) cluster.calls.checkPromises(cluster.ledgers);
   if (cluster.kernel.violation === undefined) undecided = checkHistories(cluster);
   if (isRecoveryDue(cluster, scenario)) await new ForcedRecoveryCheck(cluster).run();

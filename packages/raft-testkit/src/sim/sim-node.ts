@@ -96,7 +96,7 @@ interface Incarnation {
 
 /** Whether the error is the expected stop of a build that does not support the cluster version (rule 20). */
 function isTooOld(error: unknown, { max }: VersionRange): boolean {
-  return max === BUILD_VERSIONS.max && error instanceof RaftError && error.code === 'UNKNOWN_ENTRY';
+  return max < BUILD_VERSIONS.max && error instanceof RaftError && error.code === 'UNKNOWN_ENTRY';
 }
 
 /** A node of the simulated cluster: a persistent disk and a sequence of processes. */
@@ -272,7 +272,7 @@ export class SimNode {
     const groups = apps.map((app, i) => [(ledgers[i] as Ledger).group, { app }] as const);
     return {
       id: this.id,
-      cluster: { name: 'sim', token: '' },
+      cluster: { name: 'sim', token: '', initialVersion: this.build.floor },
       initial: begins === 'founds' ? 'new' : 'existing',
       members: (begins === 'founds' ? this.bootstrapRecord : undefined) ?? members,
       groups: Object.fromEntries(groups.slice(0, initialGroups)),

@@ -181,7 +181,6 @@ describe('a removed id', () => {
       node.start();
       await votes(cluster, node);
     }
-    expect(stateOf(leader).configuration.clusterVersion).to.equal(7);
   });
 
   it('does not return with its old disk, even if that has missed the removal', async () => {

@@ -1,5 +1,5 @@
 import type { Configuration, Member, MemberOption } from '@lolraft/raft-core';
-import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, isJoint, membersOf } from '@lolraft/raft-core/internal';
+import { hostOfReplica, numberOfReplica, isJoint, membersOf } from '@lolraft/raft-core/internal';
 import type { SimCluster, SimNode, SimRandom } from '../../src/sim/index.js';
 import { bootstrapRecordOf } from '../../src/sim/actors/new-groups.js';
 
@@ -51,7 +51,7 @@ export class MovingGroup {
   /** Whether the wanted hosts, and no others, are members and vote with their present data. */
   get isInPlace(): boolean {
     const configuration = this.#configuration;
-    if (configuration === undefined || configuration.clusterVersion < REPLICA_IDS_SINCE) return false;
+    if (configuration === undefined) return false;
     return (
       !this.#isDropping() &&
       membersOf(configuration).length === 3 &&
@@ -83,10 +83,6 @@ export class MovingGroup {
     const configuration = this.#configuration;
     const leader = this.#cluster.leader(this.index);
     if (configuration === undefined || leader === undefined) return;
-    if (configuration.clusterVersion < REPLICA_IDS_SINCE) {
-      this.#cluster.change(leader, this.index, [{ type: 'clusterVersion', version: REPLICA_IDS_SINCE }], TIMEOUT);
-      return;
-    }
     const missing = this.#wanted.filter((node) => !this.#votes(node, configuration));
     for (const node of this.#cluster.nodes) {
       const member = membersOf(configuration).find(({ id }) => hostOfReplica(id) === node.id);

@@ -1,5 +1,5 @@
 import type { ConfigurationChange, NodeId } from '@lolraft/raft-core';
-import { REPLICA_IDS_SINCE, replicaId, isJoint, membersOf } from '@lolraft/raft-core/internal';
+import { replicaId, isJoint, membersOf } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { type SimCluster, type SimNode, SimRandom } from '../../src/sim/index.js';
@@ -64,8 +64,7 @@ class Returning {
   async bootstrap(): Promise<void> {
     const { nodes } = this.#cluster;
     for (const node of nodes) node.createGroup(this.index, { initial: 'new', members: bootstrapRecordOf(nodes) });
-    const version = REPLICA_IDS_SINCE;
-    await this.#change({ type: 'clusterVersion', version }, () => this.#configuration?.clusterVersion === version);
+    await this.until('the group has a leader', () => this.#configuration !== undefined);
   }
 
   async leaveAndReturn(node: SimNode): Promise<void> {

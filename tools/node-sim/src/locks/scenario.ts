@@ -41,8 +41,6 @@ export interface LockScenario {
   readonly isAdverse: boolean;
   /** Whether the protected resource rejects older tokens. */
   readonly isFenced: boolean;
-  /** Whether leaders raise the cluster version to that of checkpoints. */
-  readonly hasCheckpoints: boolean;
   readonly turnMax: number;
   readonly compaction:
     | { readonly entries: number; readonly growth: number; readonly trailingEntries: number }
@@ -193,7 +191,6 @@ function drawAny(random: SimRandom): LockScenario {
     isWild: false,
     isAdverse: random.chance(0.4),
     isFenced: true,
-    hasCheckpoints: false,
     turnMax: random.pick([0, 0, 0.5]),
     compaction: random.chance(0.6)
       ? { entries: random.pick([8, 30]), growth: 0, trailingEntries: random.pick([0, 4]) }

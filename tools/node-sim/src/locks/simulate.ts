@@ -3,17 +3,13 @@ import type { Lock } from '@lolraft/lock-client';
 import {
   type AppliedCommand,
   type CallContext,
-  type Clock,
   DEFAULT_GROUP,
   type MountedService,
   type RaftApp,
-  RaftError,
-  type RaftGroup,
   type RaftHost,
   systemClock,
   type WriteOptions,
 } from '@lolraft/raft-core';
-import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import type { SimRandom } from '@lolraft/raft-testkit';
 import { LOCK, LockApp, type LockEvent, LockFeed, type LockGroup, LockService, type SessionId } from '@lolraft/lock';
 import { decodeCommand, decodeResult, encodeQuery } from '@lolraft/lock/internal';
@@ -55,7 +51,7 @@ class LockRun implements FaultTarget {
   constructor(world: World, change: Partial<LockScenario>) {
     const { random, kernel } = world;
     this.#random = random;
-    const scenario = { ...drawScenario(random), hasCheckpoints: random.chance(0.5), ...change };
+    const scenario = { ...drawScenario(random), ...change };
     const { nodes: size, network, turnMax } = scenario;
     this.scenario = scenario;
     world.latency = scenario.clientDelayMax;
@@ -132,7 +128,6 @@ class LockRun implements FaultTarget {
       this.cluster.world.count('installs');
       this.#faults.installed(node);
     });
-    if (this.scenario.hasCheckpoints) raiseVersion(host.group(DEFAULT_GROUP), clock);
     const group = this.#watched(node, host.group(DEFAULT_GROUP));
     const options = { sessions: this.scenario.keeper };
     return [new LockService({ app, feed, group, events: host.events, clock }, options).mounted];
@@ -272,17 +267,4 @@ export function simulateLocks(world: World): Promise<void> {
     world,
     world.choose('fault', ['any', 'any', 'any', 'any', 'pauses']) === 'any' ? {} : PAUSING,
   ).run();
-}
-
-/** Tries until the version is raised: only a leader that all members are connected with can do it. */
-function raiseVersion(group: RaftGroup, clock: Clock): void {
-  clock.setTimer(100, () => {
-    const { role, configuration } = group.consensusState;
-    if (configuration.clusterVersion >= CLUSTER_VERSION_MAX || group.failure !== undefined) return;
-    if (role === 'leader')
-      group.raiseClusterVersion(CLUSTER_VERSION_MAX).catch((error: unknown) => {
-        if (!(error instanceof RaftError)) throw error;
-      });
-    raiseVersion(group, clock);
-  });
 }

@@ -15,7 +15,6 @@ export async function simulateReplicas(world: World): Promise<void> {
     'all nodes are connected',
     () => run.cluster.findLeader()?.group.consensusState.peerBuilds.size === run.cluster.ids.length - 1,
   );
-  // The first timer raises the cluster version, which needs all members.
   run.book(3000);
   await waitFor(run.clock, ELECTION_TIMEOUT / 4);
   await disturb(run, world.chooseActions(Object.keys(ACTIONS)));

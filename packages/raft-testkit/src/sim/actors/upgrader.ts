@@ -1,4 +1,4 @@
-import type { GroupSettings, VersionRange } from '@lolraft/raft-core';
+import { CLUSTER_VERSION, type GroupSettings, type VersionRange } from '@lolraft/raft-core';
 import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import type { CallEnd } from '../workload/calls.js';
 import type { SimRandom } from '../kernel/random.js';
@@ -6,8 +6,8 @@ import type { Scenario, UpgradeSettings } from '../scenarios/scenario.js';
 import type { SimCluster } from '../sim-cluster.js';
 import type { SimNode } from '../sim-node.js';
 
-/** A build that supports one more cluster version than this one. */
-const NEXT: VersionRange = { min: BUILD_VERSIONS.min, max: BUILD_VERSIONS.max + 1 };
+/** A build like the last release: it supports the floor, but begins a cluster at version 1, and leaves it there. */
+const RELEASED: VersionRange = { min: BUILD_VERSIONS.min, max: CLUSTER_VERSION, floor: 1 };
 
 /**
  * Draws a session limit to set under load. Commands must still be applied exactly once, and calls must still settle.
@@ -24,29 +24,32 @@ function sessionLimits(random: SimRandom): Partial<GroupSettings> {
 }
 
 /**
- * Switches nodes between this build and the next, one at a time, raises the cluster version whether or not all members
- * support it, and changes group settings. It never downgrades once a raise may have taken effect. A node that still
- * runs the older build after a raise stops by itself, and is upgraded.
+ * Switches nodes between the last release and this build, one at a time, raises the cluster version above the floor
+ * whether or not all members support it, and changes group settings. It never downgrades once that raise may have taken
+ * effect. A node that still runs the older build after it stops by itself, and is upgraded.
  */
 export class Upgrader {
   readonly #cluster: SimCluster;
   readonly #settings: UpgradeSettings;
   readonly #random: SimRandom;
+  readonly #initialGroups: number;
   /** Raises in flight. */
   #raising = 0;
   #raised = false;
   #stopped = false;
 
-  constructor(cluster: SimCluster, settings: UpgradeSettings) {
+  constructor(cluster: SimCluster, settings: UpgradeSettings, initialGroups: number) {
     this.#cluster = cluster;
+    this.#initialGroups = initialGroups;
     this.#settings = settings;
     this.#random = cluster.kernel.random.fork();
-    for (const node of cluster.nodes) if (this.#random.chance(0.5)) node.build = NEXT;
+    const share = this.#random.pick([1, 1, 0.5]);
+    for (const node of cluster.nodes) if (node.index === 0 || this.#random.chance(share)) node.build = RELEASED;
     this.#next();
   }
 
-  static of(cluster: SimCluster, { upgrades }: Scenario): Upgrader | undefined {
-    return upgrades === undefined ? undefined : new Upgrader(cluster, upgrades);
+  static of(cluster: SimCluster, { upgrades, groups }: Scenario): Upgrader | undefined {
+    return upgrades === undefined ? undefined : new Upgrader(cluster, upgrades, groups);
   }
 
   /**
@@ -55,13 +58,26 @@ export class Upgrader {
    */
   stop(): void {
     this.#stopped = true;
-    if (!this.#raised && this.#raising === 0) return;
-    for (const node of this.#cluster.nodes) this.#switchBuild(node, NEXT);
+    if (this.#mayRollBack) return;
+    for (const node of this.#cluster.nodes) this.#switchBuild(node, BUILD_VERSIONS);
+  }
+
+  /** Rule 20: in a cluster that began with an older member, only the operator takes a group above the floor. */
+  check(): void {
+    if (!this.#mayRollBack) return;
+    for (const ledger of this.#cluster.ledgers)
+      if (ledger.membership.clusterVersion > CLUSTER_VERSION)
+        ledger.violate('cluster version', `has version ${ledger.membership.clusterVersion} without a raise`);
+  }
+
+  get #mayRollBack(): boolean {
+    return !this.#raised && this.#raising === 0;
   }
 
   #next(): void {
     this.#cluster.kernel.after(this.#random.between(0, 2 * this.#settings.every), () => {
       if (this.#stopped) return;
+      this.check();
       this.#act();
       this.#next();
     });
@@ -73,8 +89,11 @@ export class Upgrader {
     const group = random.int(this.#cluster.ledgers.length);
     const leader = random.chance(0.9) ? this.#cluster.leader(group) : random.pick(this.#cluster.nodes);
     if (kind < 0.6) {
-      const mayDowngrade = !this.#raised && this.#raising === 0;
-      this.#switchBuild(random.pick(this.#cluster.nodes), mayDowngrade && random.chance(0.35) ? BUILD_VERSIONS : NEXT);
+      const node = random.pick(this.#cluster.nodes);
+      // Without an older member, the cluster would be a new one of this build, and could not roll back.
+      const isNew = this.#cluster.ledgers.slice(0, this.#initialGroups).some(({ committed }) => committed === 0);
+      const isOlder = this.#mayRollBack && (random.chance(0.35) || (isNew && node.index === 0));
+      this.#switchBuild(node, isOlder ? RELEASED : BUILD_VERSIONS);
     } else if (leader !== undefined) {
       if (kind < 0.85) this.#raise(leader, group);
       else this.#set(leader, group, random.chance(0.5) ? { leases: random.chance(0.5) } : sessionLimits(random));
@@ -96,7 +115,7 @@ export class Upgrader {
     const call = this.#cluster.change(
       leader,
       group,
-      [{ type: 'clusterVersion', version: NEXT.max }],
+      [{ type: 'clusterVersion', version: BUILD_VERSIONS.max }],
       { timeout: this.#cluster.consensus.electionTimeoutMax * 20 },
       (end: CallEnd) => {
         this.#raising--;

@@ -1,4 +1,11 @@
-import { type Configuration, type ConsensusState, EntryKind, type NodeId, type RaftGroup } from '@lolraft/raft-core';
+import {
+  CLUSTER_VERSION,
+  type Configuration,
+  type ConsensusState,
+  EntryKind,
+  type NodeId,
+  type RaftGroup,
+} from '@lolraft/raft-core';
 import { storedMemberName, holdsLease } from '@lolraft/raft-core/internal';
 import type { GroupImage } from '../storage/disk-image.js';
 import type { Kernel } from '../kernel/kernel.js';
@@ -111,6 +118,7 @@ export class GroupChecker {
     const s = this.#state;
     const wasLeader = this.#hasLed(s);
     if (s.term !== this.#term || s.role !== this.#role || s.leader !== this.#leader) this.#roleChanged(s);
+    if (!wasLeader) this.#checkFloor(s);
     const last = s.log.lastIndex;
     if (last < this.#last && s.role === 'leader' && this.#role === 'leader' && s.term === this.#term)
       this.#fail('leader append-only', `its log shrank from ${this.#last} to ${last} in term ${s.term}`);
@@ -233,6 +241,14 @@ export class GroupChecker {
     if (term !== s.term) this.#fail('commit', `commits ${index} of term ${term} by counting, in term ${s.term}`);
     if (![s.configuration, this.#configuration].some((each) => this.#isOnQuorum(each, index, term)))
       this.#fail('quorum', `commits ${index} of term ${term}, which is not synced at a majority`);
+  }
+
+  /** Rule 20: the first entry of a leader has the floor, so it logs no command below that. */
+  #checkFloor({ leadership, configurations, build }: Readonly<ConsensusState>): void {
+    if (leadership === undefined) return;
+    const { clusterVersion } = configurations.at(leadership.termStart).configuration;
+    if (clusterVersion < (build.floor ?? CLUSTER_VERSION))
+      this.#fail('cluster version', `begins its term at version ${clusterVersion}`);
   }
 
   #configurationChanged(s: Readonly<ConsensusState>): void {

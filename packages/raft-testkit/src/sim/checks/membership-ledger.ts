@@ -23,7 +23,7 @@ export class MembershipLedger {
     this.#violate = violate;
   }
 
-  /** Checks the next committed configuration against rules 11 and 19. */
+  /** Checks the next committed configuration against rules 11, 19 and 20. */
   commits(index: number, configuration: Configuration): void {
     const { removed = [] } = configuration;
     const fail = (what: string): void => this.#violate('removed for ever', `configuration ${index} ${what}`);
@@ -42,9 +42,16 @@ export class MembershipLedger {
         this.#violate('renewal', `configuration ${index} displaces the store of ${id}, which is not lost`);
     }
     this.#checkNumbers(index, configuration);
+    if (configuration.clusterVersion < this.clusterVersion)
+      this.#violate('cluster version', `configuration ${index} lowers it from ${this.clusterVersion}`);
     for (const id of removed) this.#removed.add(id);
     this.#committed = configuration;
     this.index = index;
+  }
+
+  /** The committed cluster version. 0 before the first commit. */
+  get clusterVersion(): number {
+    return this.#committed?.clusterVersion ?? 0;
   }
 
   /** Rule 19: a member that joins with a number has a higher one than its host has ever had. */

@@ -36,7 +36,6 @@ function withEmptyStarts(scenario: Scenario, random: SimRandom): Scenario {
   return { ...scenario, emptyStarts: random.pick([nodes - 1, 1 + random.int(nodes - 1)]) };
 }
 
-/** Older builds know no eras. */
 function withForcedRecovery(scenario: Scenario, random: SimRandom): Scenario {
   const { groups, nodes, newGroups, upgrades, restless = 0 } = scenario;
   const isPossible = groups === 1 && nodes >= 3 && restless === 0 && (newGroups ?? upgrades) === undefined;

@@ -18,7 +18,7 @@ function withDurableState(scenario: Scenario, seed: number): Scenario {
     compaction: scenario.compaction ?? { ...compactionOf(random, timeout), fetchingBytes: 1e9 },
     durable: {
       kind: random.pick(['inPlace', 'appendOnly'] as const),
-      ...(scenario.upgrades && random.chance(0.5) && { sinceClusterVersion: BUILD_VERSIONS.max + 1 }),
+      ...(scenario.upgrades && random.chance(0.5) && { sinceClusterVersion: BUILD_VERSIONS.max }),
       syncMax: random.pick([1, timeout / 5, timeout * 2]),
       syncFailures: random.pick([0, 0, 0, 0.03]),
       kills: random.pick([0, 0.5, 0.9]),

@@ -56,7 +56,7 @@ export interface SessionSettings {
   readonly leave: number;
 }
 
-/** Rolling changes of build, raises of the cluster version, and changes of group settings. */
+/** Upgrades from cluster version 1, rollbacks, raises of the version, and changes of group settings. */
 export interface UpgradeSettings {
   /** Mean milliseconds between two actions. */
   readonly every: number;
