@@ -118,10 +118,10 @@ function encodeInitRequest({ skipsUnreadableArchive, maxVersion }: InitRequest):
 }
 
 export function decodeInitRequest(bytes: Uint8Array): InitRequest {
-  const fields = new URLSearchParams(new TextDecoder().decode(bytes));
-  const maxVersion = Number(fields.get(MAX_VERSION) ?? NaN);
+  const fields = new TextDecoder().decode(bytes).split('&');
+  const maxVersion = Number(fields.find((field) => field.startsWith(`${MAX_VERSION}=`))?.split('=')[1]);
   return {
-    skipsUnreadableArchive: fields.has(SKIP_UNREADABLE_ARCHIVE),
+    skipsUnreadableArchive: fields.includes(SKIP_UNREADABLE_ARCHIVE),
     ...(Number.isSafeInteger(maxVersion) && { maxVersion }),
   };
 }
