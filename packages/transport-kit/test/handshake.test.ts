@@ -59,6 +59,19 @@ describe('the peer handshake', () => {
     expect(reply(local, 'n1')).to.match(/a connection of n1 to itself/);
   });
 
+  it('needs a build with the floor of cluster versions, on either side', () => {
+    const own = { ...local, clusterVersionMax: 11 };
+    const versions = { protocolMin: PROTOCOL_MIN, protocolMax: PROTOCOL_MAX, target: undefined, token: undefined };
+    for (const clusterVersionMax of [9, 10]) {
+      const identity = { ...peer, clusterVersionMax };
+      const refusal = checkHello({ type: 'peer', ...versions, identity }, own);
+      expect(refusal?.reason).to.equal(clusterVersionMax === 9 ? 'cluster_version' : undefined);
+      expect(checkHelloReply({ type: 'peer', protocol: PROTOCOL_MAX, identity }, peer.node, own)).to.deep.equal(
+        refusal && { message: refusal.message, ...refusal.grounds },
+      );
+    }
+  });
+
   it('requires a common protocol version', () => {
     const speaks = (protocolMin: number, protocolMax: number) =>
       agreeOnProtocol({ type: 'client', protocolMin, protocolMax });

@@ -48,19 +48,28 @@ export function checkHello(hello: PeerHello, local: LocalIdentity): HelloRefused
     const intent = target === identity.node ? 'asked which node has this address' : `meant to reach ${target}`;
     return { ...refusal('wrong_node', `${identity.node} ${intent}, and reached ${local.node}`), node: local.node };
   }
-  const outdated = refusalOfBuild(identity.node, identity.clusterVersionMax, local.clusterVersionMax);
+  const outdated = checkBuild(identity, local);
   return outdated === undefined ? undefined : refusal('cluster_version', outdated);
 }
 
 /** Checks that a dial has reached `target`. Returns the reason if it has not. */
-export function checkHelloReply(reply: PeerAccepted, target: NodeId, local: LocalIdentity): string | undefined {
+export function checkHelloReply(
+  reply: PeerAccepted,
+  target: NodeId,
+  local: LocalIdentity,
+): string | Failure | undefined {
   const { identity } = reply;
   if (identity.cluster !== local.cluster) {
     return `${identity.node} belongs to cluster ${identity.cluster}, ${local.node} to cluster ${local.cluster}`;
   }
   if (identity.node === local.node) return sameNode(identity, local);
   if (identity.node !== target) return `${local.node} meant to reach ${target}, and reached ${identity.node}`;
-  return refusalOfBuild(identity.node, identity.clusterVersionMax, local.clusterVersionMax);
+  return checkBuild(identity, local);
+}
+
+function checkBuild(peer: LocalIdentity, local: LocalIdentity): Failure | undefined {
+  const message = refusalOfBuild(peer.node, peer.clusterVersionMax, local.clusterVersionMax);
+  return message === undefined ? undefined : because('OUTDATED_BUILD', { message }, { node: peer.node });
 }
 
 function sameNode(other: LocalIdentity, local: LocalIdentity): string {

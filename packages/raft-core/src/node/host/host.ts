@@ -1,6 +1,7 @@
 import { GroupNotFoundError, RaftError, type StorageFailedError } from '../../model/errors.js';
 import { nodeId, type ClusterId, type GroupId, type NodeId } from '../../model/ids.js';
 import { NO_GROUP, type ReceivedEnvelope } from '../../model/messages.js';
+import { membersOf } from '../../model/configuration.js';
 import { hostOfReplica, numberOfReplica, replicaId } from '../../model/replica-ids.js';
 import { envelopeGroup, parseEnvelopeGroup } from '../../model/replica-names.js';
 import type { BackupStatus, FailedCheck, HostCondition, NodeStatus } from '../../model/service.js';
@@ -118,6 +119,8 @@ export class RaftHost {
   #limits: HostLimits;
   #peers: ReadonlyMap<NodeId, string> = new Map();
   readonly #peersUp = new Set<NodeId>();
+  /** The peers whose latest dial has found a build without the floor, each with the refusal. */
+  readonly #outdatedPeers = new Map<string, string>();
   /** The message size limit that each peer announced when it connected, if any. */
   readonly #peerMessageLimits = new Map<NodeId, number>();
   #maxMessageBytes: number;
@@ -177,7 +180,8 @@ export class RaftHost {
       this.#forwarder = new Forwarder(options.forward, () => this.#limits, options.clock);
     this.failedChecks = () => failedChecks(options.problems);
     this.condition = () => {
-      const [problems, backup] = [this.failedChecks(), this.backupStatus?.()];
+      const problems = [...this.failedChecks(), ...this.#outdatedMembers()];
+      const backup = this.backupStatus?.();
       return {
         date: dateOf(options.clock),
         ...(problems.length > 0 && { problems }),
@@ -407,6 +411,17 @@ export class RaftHost {
     return envelopeGroup(group, this.#replicas.numberOf(group), numberOfReplica(to));
   }
 
+  /** A refused member would otherwise only appear as not connected. A leader also dials nodes that it has removed. */
+  #outdatedMembers(): FailedCheck[] {
+    const isMember = (peer: string): boolean =>
+      [...this.groups.values()].some((group) =>
+        membersOf(group.configuration).some(({ id }) => hostOfReplica(id) === peer),
+      );
+    return [...this.#outdatedPeers]
+      .filter(([peer]) => isMember(peer))
+      .map(([peer, text]) => ({ name: 'peers', kind: 'check', severity: 'error', text, peers: [peer] }));
+  }
+
   #excludes(group: GroupId, member: NodeId): boolean {
     return this.#revocations.excludes(group, this.#groups.peerOf(member)?.identity);
   }
@@ -423,6 +438,7 @@ export class RaftHost {
       revocation: (node, certificateDate, as) => this.revocation(node, certificateDate, as),
       isMember: (node, certificateDate) => this.#members.has(node, certificateDate),
       onPeerUp: (peer) => {
+        this.#outdatedPeers.delete(peer.node);
         if (peer.maxMessageBytes === undefined) this.#peerMessageLimits.delete(peer.node);
         else this.#peerMessageLimits.set(peer.node, peer.maxMessageBytes);
         this.#fitMessages();
@@ -459,6 +475,9 @@ export class RaftHost {
         this.events.emit('messagesDropped', { peer, messages });
       },
       onRefused: (reason, remote, details) => {
+        const { kind, dialled } = details ?? {};
+        if (dialled !== undefined && kind === 'OUTDATED_BUILD') this.#outdatedPeers.set(dialled, reason);
+        else if (dialled !== undefined) this.#outdatedPeers.delete(dialled);
         this.events.emit('connectionRefused', { reason, remote, ...details });
       },
       onCall: callHandler((request, context, end) => this.#service.handle(request, context, end)),

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import { clusterId, DEFAULT_GROUP } from '../../../src/model/ids.js';
+import { clusterId, DEFAULT_GROUP, nodeId } from '../../../src/model/ids.js';
 import type { MemberOption } from '../../../src/node/bootstrap/bootstrap.js';
 import type { NewGroupOptions } from '../../../src/node/host/host-options.js';
 import { encodeResource } from '../../../src/node/snapshots/format/resource.js';
@@ -147,7 +147,9 @@ describe('rule 20: the cluster version', () => {
       expect(await versionOf('x')).to.equal(10);
       await raise();
       await create('y');
-      expect([await versionOf('x'), await versionOf('y')]).to.deep.equal([10, 11]);
+      expect(await versionOf('y')).to.equal(11);
+      await restart({ others: { x: new ListApp() } });
+      expect(await versionOf('x'), 'the next leader of an earlier group').to.equal(10);
     });
 
     it('is 10 if the upgrade adds the group to the options', async () => {
@@ -172,14 +174,14 @@ describe('rule 20: the cluster version', () => {
       expect([cluster.host('d').group('x').status().clusterVersion, await versionOf('y')]).to.deep.equal([10, 11]);
     });
 
-    for (const isRestarted of [false, true])
-      it(`is 10 on hosts that have removed all groups of an unraised cluster${isRestarted ? ', after a restart' : ''}`, async () => {
+    for (const restarted of ['', ', after a restart'])
+      it(`is 10 on hosts that have removed all groups of an unraised cluster${restarted}`, async () => {
         cluster = new Hosts(IDS, { groups: {} });
         for (const id of IDS) await cluster.start(id, id === 'c' ? { build: RELEASED_BUILD } : {});
         await create('x');
         await versionOf('x');
         for (const id of IDS) await cluster.end(cluster.host(id).removeGroup('x'));
-        if (isRestarted) await restart();
+        if (restarted !== '') await restart();
         await create('y', ['a', 'b']);
         expect(await versionOf('y')).to.equal(10);
       });
@@ -209,6 +211,22 @@ describe('rule 20: the cluster version', () => {
         await create('x', IDS, { clusterVersion });
         expect(await versionOf('x')).to.equal(clusterVersion);
       });
+  });
+
+  it('of a refused member is an error in the status, until that member is down or upgraded', async () => {
+    await start();
+    const { handlers, host } = cluster.node('a');
+    const refuse = (peer: string, kind = 'OUTDATED_BUILD') =>
+      handlers?.onRefused?.(`${peer} is too old`, `mem:${peer}`, { kind, dialled: nodeId(peer) });
+    for (const peer of ['b', 'c', 'removed']) refuse(peer);
+    expect(host?.condition().problems?.map(({ severity, text }) => `${severity}: ${text}`)).to.deep.equal([
+      'error: b is too old',
+      'error: c is too old',
+    ]);
+    refuse('b', 'CONNECTION_REFUSED');
+    await cluster.stop('c');
+    await cluster.start('c');
+    expect(host?.condition().problems).to.equal(undefined);
   });
 
   describe('of a recovered group', () => {
