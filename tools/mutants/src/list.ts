@@ -24,6 +24,7 @@ import { LOCK } from './lists/apps/lock.js';
 import { ETCD } from './lists/apps/etcd.js';
 import { BOOTSTRAP } from './lists/consensus/bootstrap.js';
 import { GROUPS } from './lists/node/groups.js';
+import { FLOOR } from './lists/consensus/floor.js';
 import { HISTORIES } from './lists/consensus/histories.js';
 import { HTTP } from './lists/adapters/http.js';
 import { KVS } from './lists/apps/kvs.js';
@@ -78,6 +79,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...RECOVERY,
   ...ARCHIVED_WRITES,
   ...AGREEMENT,
+  ...FLOOR,
   ...REQUESTS,
   ...SLOW_CLIENTS,
   ...SNAPSHOTS,

@@ -148,7 +148,7 @@ export const SIZE: readonly Mutant[] = [
     'a-leader-that-fails-after-a-restore-loses-the-command',
     'kvs: revisions never repeat, also over a restore',
     'consensus/election/first-entries',
-    'log.lastTerm - before >= RESTORE_TERM_GAP',
-    'log.lastTerm - before < 0',
+    'configurations.at(index).index !== index',
+    'configurations.at(index).index >= 0',
   ),
 ];

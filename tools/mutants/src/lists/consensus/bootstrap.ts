@@ -26,8 +26,8 @@ export const BOOTSTRAP: readonly Mutant[] = [
     'the-record-is-not-the-first-entry',
     'rule 21',
     'election/first-entries',
-    '[configurationEntry(record), NOOP]',
-    '[NOOP, configurationEntry(record)]',
+    '[...entries, NOOP]',
+    '[NOOP, ...entries]',
   ),
   core(
     'a-stored-record-is-not-appended',

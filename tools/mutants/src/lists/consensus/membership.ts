@@ -73,8 +73,8 @@ const CHANGES: readonly Mutant[] = [
     'the-version-goes-up-without-an-absent-member',
     'rule 20',
     'membership/builds',
-    'if (!ignoresAbsent) obstacles',
-    'if (ignoresAbsent) obstacles',
+    'obstacles.push(`${id} is not connected`);',
+    'obstacles.push();',
   ),
   model(
     'joint-is-skipped',

@@ -325,8 +325,8 @@ export const DRIVER: readonly Mutant[] = [
     'joining-node-bootstraps',
     'rule 19',
     'node/host/host-groups',
-    "const configuration = options.initial === 'existing'",
-    'const configuration = options.members.length === 0',
+    "options.initial === 'existing'\n",
+    'options.members.length === 0\n',
   ),
   one(
     'a-replica-takes-the-messages-of-a-former-one',
@@ -341,13 +341,6 @@ export const DRIVER: readonly Mutant[] = [
     'node/group/group-driver',
     'from: sender, store',
     'from: membersOf(this.consensus.state.configuration).find(({ id }) => hostOfReplica(id) === from.node)?.id ?? sender, store',
-  ),
-  one(
-    'numbered-messages-go-to-an-older-build',
-    'rule 20',
-    'node/host/host',
-    '?.build.max ?? 0) >= REPLICA_IDS_SINCE',
-    '?.build.max ?? 0) >= REPLICA_IDS_SINCE - 1',
   ),
   one(
     'a-replica-returns-with-its-former-number',
@@ -369,13 +362,6 @@ export const DRIVER: readonly Mutant[] = [
     'node/disk/replica-storage',
     'withVote(stored.hardState, parseStoredMemberName)',
     "withVote(stored.hardState, (name) => (name === '' ? parseStoredMemberName(name) : name))",
-  ),
-  one(
-    'a-numbered-member-needs-no-cluster-version',
-    'rule 20',
-    'model/membership',
-    'requireClusterVersion(REPLICA_IDS_SINCE, goal',
-    'requireClusterVersion(REPLICA_IDS_SINCE - 1, goal',
   ),
   one(
     'a-host-gets-two-replicas-of-a-group',
