@@ -1,7 +1,8 @@
 import { GroupNotFoundError, RaftError, type StorageFailedError } from '../../model/errors.js';
 import { nodeId, type ClusterId, type GroupId, type NodeId } from '../../model/ids.js';
 import { NO_GROUP, type ReceivedEnvelope } from '../../model/messages.js';
-import { hostOfReplica, numberOfReplica, REPLICA_IDS_SINCE, replicaId } from '../../model/replica-ids.js';
+import { membersOf } from '../../model/configuration.js';
+import { hostOfReplica, numberOfReplica, replicaId } from '../../model/replica-ids.js';
 import { envelopeGroup, parseEnvelopeGroup } from '../../model/replica-names.js';
 import type { BackupStatus, FailedCheck, HostCondition, NodeStatus } from '../../model/service.js';
 import { BUILD_VERSIONS, type VersionRange } from '../../model/versions.js';
@@ -118,6 +119,8 @@ export class RaftHost {
   #limits: HostLimits;
   #peers: ReadonlyMap<NodeId, string> = new Map();
   readonly #peersUp = new Set<NodeId>();
+  /** The peers whose latest dial has found a build without the floor, each with the refusal. */
+  readonly #outdatedPeers = new Map<string, string>();
   /** The message size limit that each peer announced when it connected, if any. */
   readonly #peerMessageLimits = new Map<NodeId, number>();
   #maxMessageBytes: number;
@@ -177,7 +180,8 @@ export class RaftHost {
       this.#forwarder = new Forwarder(options.forward, () => this.#limits, options.clock);
     this.failedChecks = () => failedChecks(options.problems);
     this.condition = () => {
-      const [problems, backup] = [this.failedChecks(), this.backupStatus?.()];
+      const problems = [...this.failedChecks(), ...this.#outdatedMembers()];
+      const backup = this.backupStatus?.();
       return {
         date: dateOf(options.clock),
         ...(problems.length > 0 && { problems }),
@@ -360,9 +364,8 @@ export class RaftHost {
       clusterName: 'name' in options.cluster ? options.cluster.name : undefined,
       requests: {
         request: (to, group, request, timeout) => {
-          const name = this.#envelopeGroup(to, group);
-          if (name === undefined || this.#excludes(group, to)) return Promise.resolve(undefined);
-          return this.#requests.request(hostOfReplica(to), name, request, timeout);
+          if (this.#excludes(group, to)) return Promise.resolve(undefined);
+          return this.#requests.request(hostOfReplica(to), this.#envelopeGroup(to, group), request, timeout);
         },
       },
       peersUp: { has: (member) => this.#peersUp.has(hostOfReplica(member)) },
@@ -390,8 +393,7 @@ export class RaftHost {
       send: (member, group, message) => {
         if (message.type !== 'memberRemoved' && this.#excludes(group, member)) return;
         const to = hostOfReplica(member);
-        const name = this.#envelopeGroup(member, group);
-        if (name !== undefined) this.#outbox.add(to, name, this.#liveness.stamp(to, message));
+        this.#outbox.add(to, this.#envelopeGroup(member, group), this.#liveness.stamp(to, message));
       },
       companionsChanged: (group, peers) => {
         this.#liveness.set(group, peers.map(hostOfReplica));
@@ -405,10 +407,19 @@ export class RaftHost {
     };
   }
 
-  /** Undefined if the message cannot be sent: a build without replica ids would close the connection. */
-  #envelopeGroup(to: NodeId, group: GroupId): GroupId | undefined {
-    const name = envelopeGroup(group, this.#replicas.numberOf(group), numberOfReplica(to));
-    return name === group || (this.#groups.peerOf(to)?.build.max ?? 0) >= REPLICA_IDS_SINCE ? name : undefined;
+  #envelopeGroup(to: NodeId, group: GroupId): GroupId {
+    return envelopeGroup(group, this.#replicas.numberOf(group), numberOfReplica(to));
+  }
+
+  /** A refused member would otherwise only appear as not connected. A leader also dials nodes that it has removed. */
+  #outdatedMembers(): FailedCheck[] {
+    const isMember = (peer: string): boolean =>
+      [...this.groups.values()].some((group) =>
+        membersOf(group.configuration).some(({ id }) => hostOfReplica(id) === peer),
+      );
+    return [...this.#outdatedPeers]
+      .filter(([peer]) => isMember(peer))
+      .map(([peer, text]) => ({ name: 'peers', kind: 'check', severity: 'error', text, peers: [peer] }));
   }
 
   #excludes(group: GroupId, member: NodeId): boolean {
@@ -427,6 +438,7 @@ export class RaftHost {
       revocation: (node, certificateDate, as) => this.revocation(node, certificateDate, as),
       isMember: (node, certificateDate) => this.#members.has(node, certificateDate),
       onPeerUp: (peer) => {
+        this.#outdatedPeers.delete(peer.node);
         if (peer.maxMessageBytes === undefined) this.#peerMessageLimits.delete(peer.node);
         else this.#peerMessageLimits.set(peer.node, peer.maxMessageBytes);
         this.#fitMessages();
@@ -463,6 +475,9 @@ export class RaftHost {
         this.events.emit('messagesDropped', { peer, messages });
       },
       onRefused: (reason, remote, details) => {
+        const { kind, dialled } = details ?? {};
+        if (dialled !== undefined && kind === 'OUTDATED_BUILD') this.#outdatedPeers.set(dialled, reason);
+        else if (dialled !== undefined) this.#outdatedPeers.delete(dialled);
         this.events.emit('connectionRefused', { reason, remote, ...details });
       },
       onCall: callHandler((request, context, end) => this.#service.handle(request, context, end)),
