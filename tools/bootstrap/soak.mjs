@@ -105,6 +105,12 @@ function steps(scale) {
       resultLines: /passed,|FAILED/,
     },
     {
+      name: 'simulator-upgrade',
+      what: 'clusters that begin at cluster version 1, and are upgraded and rolled back',
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'upgrade', '--seeds', `1..${count(500)}`],
+      resultLines: /passed,|FAILED/,
+    },
+    {
       name: 'simulator-staged',
       what: 'backups that are restored shard by shard, while nodes crash',
       command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'staged', '--seeds', `1..${count(500)}`],

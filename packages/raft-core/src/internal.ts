@@ -44,7 +44,7 @@ export {
 } from './model/service.js';
 export { Forwarder } from './node/calls/forwarder.js';
 export { failedChecks } from './node/calls/host-problems.js';
-export { eraOf, ERAS_SINCE, positionAt } from './model/era.js';
+export { eraOf, positionAt } from './model/era.js';
 export { MAX_CLOCK_SKEW } from './model/removals.js';
 export type { FencedSurvivor, Inspected } from './consensus/recovery/forced-recovery.js';
 export { wasRestored, importSnapshot } from './node/bootstrap/restore.js';
@@ -52,7 +52,6 @@ export {
   hostOfReplica,
   memberId,
   numberOfReplica,
-  REPLICA_IDS_SINCE,
   replicaId,
   resolveMember,
 } from './model/replica-ids.js';
@@ -122,13 +121,6 @@ export type { LeadershipControl, SuccessorPolicy } from './ports/leadership.js';
 export type { ErasureStep } from './model/service.js';
 export type { ErasureContext } from './ports/durable-state.js';
 export { entryName } from './model/entry-name.js';
-export {
-  raiseWhenPossible,
-  tryRaise,
-  type VersionedGroup,
-  versionedGroup,
-  type VersionWish,
-} from './node/group/version-raise.js';
 export { damageAdvice } from './model/damaged-directory.js';
 export { DEFAULT_GROUP_SETTINGS } from './model/group-settings.js';
 export { checkOptionNames, REQUIRED, type OptionNames } from './model/option-names.js';

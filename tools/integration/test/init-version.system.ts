@@ -12,7 +12,7 @@ const options = (id: string) => ({ ...cluster.options(id), bootstrap: 'manual' }
 async function create<N extends Parameters<typeof cluster.adopt>[0]>(run: (id: string) => Promise<N>): Promise<N> {
   await listen(...IDS);
   const starting = Promise.all(IDS.map(async (id) => cluster.adopt(await run(id))));
-  expect(await raftctl('init')).to.include(`it has cluster version ${CLUSTER_VERSION_MAX}: older builds`);
+  expect(await raftctl('init')).to.include(`it has cluster version ${CLUSTER_VERSION_MAX}`);
   return (await starting)[0] as N;
 }
 

@@ -33,7 +33,6 @@ export class StoreLeases implements LeaseListener {
         notLeader: () => leadership.notLeader(),
         expire: (expiry) => this.#write({ type: 'leaseExpire', ...expiry }),
         checkpoints: {
-          isEnabled: () => true,
           isRenewedHere: (id, epoch) => app.store.leases.get(id)?.epoch === epoch && app.isHomeOf(id),
           isEmpty: () => app.store.leases.checkpoints.size === 0,
           clock: () => app.store.leases.checkpoints.clock,

@@ -37,7 +37,6 @@ class Leader {
     notLeader: () => new NotLeaderError(undefined),
     expire: (expiry) => this.#write({ type: 'leaseExpire', ...expiry }),
     checkpoints: {
-      isEnabled: () => true,
       isRenewedHere: (id, epoch) => this.isHome && this.store.leases.get(id)?.epoch === epoch,
       isEmpty: () => this.store.leases.checkpoints.size === 0,
       clock: () => this.store.leases.checkpoints.clock,

@@ -3,7 +3,6 @@ import {
   type AppComparison,
   type AppliedCommand,
   ClosedError,
-  type ValidationInfo,
   type RaftApp,
   type RestoreCommand,
   type SnapshotSource,
@@ -112,7 +111,7 @@ export class LockApp implements RaftApp {
   }
 
   /** @throws {RaftError} if this node cannot decode the command. */
-  validate(payload: Uint8Array, _info?: ValidationInfo): void {
+  validate(payload: Uint8Array): void {
     decodeCommand(payload);
   }
 

@@ -2,8 +2,6 @@
 export const RECOVERY_TERMS = 2 ** 40;
 /** More than the entries that a recovery loses. A restore skips 2^40 indexes, which is beyond 15 later recoveries. */
 const POSITIONS_PER_ERA = 2 ** 36;
-/** The cluster version since which all builds keep eras apart (rule 26). */
-export const ERAS_SINCE = 7;
 
 export function eraOf(term: number): number {
   return Math.floor(term / RECOVERY_TERMS);

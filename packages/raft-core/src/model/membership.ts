@@ -16,6 +16,7 @@ import { changedSettings, checkGroupSettings, GROUP_SETTING_NAMES, type GroupSet
 import type { NodeId, StoreId } from './ids.js';
 import { recordRemovals, recordReturns } from './removals.js';
 import { hostOfReplica, isNumbered, resolveMember } from './replica-ids.js';
+import { CLUSTER_VERSION } from './versions.js';
 
 /** One operation on the membership. Several can be combined into one change. */
 export type MemberChange =
@@ -54,12 +55,7 @@ export type AgreementChange =
   /** Changes the named settings from this entry on. */
   | { readonly type: 'settings'; readonly settings: Partial<GroupSettings> }
   /** Raises the cluster version, irreversibly (rule 20). */
-  | {
-      readonly type: 'clusterVersion';
-      readonly version: number;
-      /** @internal The caller knows that members which are not connected support the version. */
-      readonly ignoresAbsent?: true;
-    };
+  | { readonly type: 'clusterVersion'; readonly version: number };
 
 /** Any change to a configuration. */
 export type ConfigurationChange = MemberChange | AgreementChange;
@@ -78,8 +74,6 @@ export interface MembershipGoal {
   readonly configuration: Configuration;
   /** The members being renewed, each with its lost store. */
   readonly renewed: ReadonlyMap<NodeId, StoreId>;
-  /** @internal See `AgreementChange`. */
-  readonly ignoresAbsent?: true;
 }
 
 function requireMember(members: ReadonlyMap<NodeId, Member>, id: NodeId): Member {
@@ -198,12 +192,7 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   if (first === undefined) throw new InvalidArgumentError('no change was requested');
   if (first.type === 'settings' || first.type === 'clusterVersion') {
     if (changes.length > 1) throw new InvalidArgumentError(`${first.type} cannot be combined with other changes`);
-    const ignoresAbsent = first.type === 'clusterVersion' && first.ignoresAbsent;
-    return {
-      configuration: applyAgreementChange(configuration, first),
-      renewed: new Map(),
-      ...(ignoresAbsent && { ignoresAbsent }),
-    };
+    return { configuration: applyAgreementChange(configuration, first), renewed: new Map() };
   }
   const draft = new Draft(configuration);
   for (const change of changes) {
@@ -278,6 +267,8 @@ function applyAgreementChange(configuration: Configuration, change: AgreementCha
     const { version } = change;
     if (!Number.isSafeInteger(version) || version < 1)
       throw new InvalidArgumentError(`a cluster version must be an integer above 0, not ${version}`);
+    // Leaders raise to the floor by themselves, so a caller that needs a version up to it has what it needs.
+    if (version < clusterVersion && version <= CLUSTER_VERSION) return configuration;
     if (version < clusterVersion)
       throw new InvalidArgumentError(`the cluster has version ${clusterVersion}: there is no way back to ${version}`);
     return { ...configuration, clusterVersion: version };

@@ -56,6 +56,3 @@ export function resolveMember(members: readonly { readonly id: NodeId }[], id: N
   const [only, other] = members.filter((member) => hostOfReplica(member.id) === id);
   return only !== undefined && other === undefined ? only.id : id;
 }
-
-/** @internal The cluster version of a group since which its members may have numbers above 0. */
-export const REPLICA_IDS_SINCE = 5;

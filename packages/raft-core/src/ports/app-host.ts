@@ -103,11 +103,6 @@ export interface AppHost {
     maxBytes: number,
   ): Promise<{ readonly batch: EntryBatch; readonly lastIndex: number } | undefined>;
 
-  /** @internal See `RaftGroup.raiseClusterVersion`, and `AgreementChange.ignoresAbsent`. */
-  readonly raiseClusterVersion?:
-    | ((version: number, options?: { readonly ignoresAbsent?: true }) => Promise<unknown>)
-    | undefined;
-
   /** @internal Stops the group on this node as a throw of `apply` does, such as after a failure of the app's files. */
   fail?(error: unknown): void;
 

@@ -116,7 +116,7 @@ class LockRun implements FaultTarget {
       query: (request) => app.query(request),
       install: (snapshot) => app.install(snapshot),
       snapshot: () => app.snapshot(),
-      validate: (payload, terms) => app.validate(payload, terms),
+      validate: (payload) => app.validate(payload),
       prepareHandover: () => app.prepareHandover(),
     };
   }

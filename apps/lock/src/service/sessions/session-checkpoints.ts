@@ -13,7 +13,6 @@ import type { SessionCheckpoints } from './session-keeper.js';
  */
 export function sessionCheckpoints(app: LockApp, commands: Commands): SessionCheckpoints {
   return {
-    isEnabled: () => true,
     isRenewedHere: (id, epoch) => app.store.session(id)?.epoch === epoch,
     isEmpty: () => app.store.trees.checkpoints.size === 0,
     clock: () => app.store.clock,

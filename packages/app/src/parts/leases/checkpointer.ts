@@ -28,8 +28,8 @@ export interface LeaseCheckpoints<Id> {
 
 /** The checkpoints in the replicated state, as of the last command that was applied here. */
 export interface CheckpointDeps<Id> {
-  /** Whether new checkpoints may be written. */
-  isEnabled(): boolean;
+  /** Whether new checkpoints may be written. Default: true. */
+  isEnabled?(): boolean;
   /** Whether the state has this lease, and its renewals come to this group. */
   isRenewedHere(id: Id, epoch: number): boolean;
   isEmpty(): boolean;
@@ -165,7 +165,7 @@ export class Checkpointer<Id> {
 
   /** Continues the scan of all leases for one slice, or until a command is full. */
   #nextDue(now: number): TimedLease<Id>[] {
-    if (!this.#deps.isEnabled() || this.#term.isResetting()) return [];
+    if (this.#deps.isEnabled?.() === false || this.#term.isResetting()) return [];
     const scan = (this.#scan ??= this.#term.leases.values());
     const due: TimedLease<Id>[] = [];
     for (let left = SCAN_SLICE; left > 0 && due.length < BATCH_SIZE; left--) {

@@ -10,12 +10,7 @@ import type { ConsensusState } from '../state.js';
  * member that does not would stop at the entry that raises it (rule 20).
  * @throws {ClusterVersionError}
  */
-export function checkVersionRaise(
-  s: ConsensusState,
-  configuration: Configuration,
-  outcome: Outcome,
-  ignoresAbsent = false,
-): void {
+export function checkVersionRaise(s: ConsensusState, configuration: Configuration, outcome: Outcome): void {
   const { clusterVersion } = configuration;
   if (clusterVersion === s.configuration.clusterVersion) return;
   const obstacles = supports(s.build, clusterVersion) ? [] : [describeBuild(s.identity.node, s)];
@@ -23,7 +18,7 @@ export function checkVersionRaise(
     const build = s.peerBuilds.get(id);
     const connectedStore = s.peerStores.get(id);
     if (build === undefined || connectedStore === undefined || (store !== undefined && connectedStore !== store)) {
-      if (!ignoresAbsent) obstacles.push(`${id} is not connected`);
+      obstacles.push(`${id} is not connected`);
     } else if (!supports(build, clusterVersion)) obstacles.push(describeBuild(id, s));
   }
   if (obstacles.length > 0)

@@ -53,7 +53,7 @@ export function onChangeMembership(s: ConsensusState, input: Extract<Input, { ty
           new InvalidArgumentError(`${id} runs with the data directory that it is bound to: it is not lost`),
         );
     }
-    checkVersionRaise(s, goal.configuration, 'not_applied', goal.ignoresAbsent);
+    checkVersionRaise(s, goal.configuration, 'not_applied');
     checkNewVoters(s, goal.configuration);
     if (!input.force) checkQuorumPossible(s, l, goal);
     // The configuration is committed and not joint, so the old change ends as it would at a change of leader.
@@ -146,7 +146,7 @@ function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Con
     case 'append':
       if (l.transfer !== undefined) return from;
       try {
-        checkVersionRaise(s, step.configuration, 'not_applied', change.goal.ignoresAbsent);
+        checkVersionRaise(s, step.configuration, 'not_applied');
         const isRisky = isJoint(step.configuration) && !change.force;
         return isRisky && !confirmNewQuorum(s, l, change, step.configuration) ? from : step.configuration;
       } catch (error) {

@@ -118,8 +118,6 @@ export class Attachment {
       },
       entryChecksum: (index) => this.#deps.applier.checksumOf(index),
       readLog: (before, count, maxBytes) => this.#readLog(before, count, maxBytes),
-      raiseClusterVersion: (version, options) =>
-        this.#deps.administration.change([{ type: 'clusterVersion', version, ...options }], {}),
       fail: (error) => this.#deps.stop(new AppFailedError(this.#deps.applier.applied, error)),
       setBlocked: (isBlocked) => consensus.setAppBlocked(isBlocked),
       retryEvaluation: () => this.#deps.wake(),

@@ -392,7 +392,7 @@ export class RaftGroup {
 
   /**
    * Raises the cluster version at the leader, and waits for the commit. Every member must be connected and support the
-   * version. Older builds cannot participate afterwards.
+   * version. Older builds cannot participate afterwards. A version up to the floor changes nothing.
    * @throws {ClusterVersionError} if a member does not support it, or its support is unknown.
    * @throws {RaftError} as `changeMembership`.
    */
@@ -509,12 +509,6 @@ export class RaftGroup {
   /** @internal Includes peers that are not members. */
   get connectedPeers(): NodeId[] {
     return [...this.consensusState.peerStores.keys()];
-  }
-
-  /** @internal The cluster versions that this replica and each other member support, if it has reported them. */
-  get memberBuilds(): (VersionRange | undefined)[] {
-    const state = this.consensusState;
-    return [state.build, ...state.others().map(({ id }) => state.peerBuilds.get(id))];
   }
 
   /** The live consensus state, for tests and tools. Do not retain or modify it. */

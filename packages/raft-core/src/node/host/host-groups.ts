@@ -130,6 +130,8 @@ export class HostGroups {
   readonly #initialMembers: readonly NodeId[] | undefined;
   /** False once the store, a caller or a group that no longer runs has shown that the cluster exists. */
   #mayBeginCluster: boolean;
+  /** See `NewGroupOptions.clusterVersion`. */
+  readonly #statedVersions = new Map<GroupId, number>();
   readonly #removalDates = new RemovalDates(() => dateOf(this.#deps.options.clock));
   #listenUntil = 0;
   #isClosed = false;
@@ -288,9 +290,10 @@ export class HostGroups {
     return this.#serialize(id, async () => {
       const { options } = this.#deps;
       const group = options.checkGroup(id, groupOptions);
-      if (groupOptions.clusterVersion !== undefined) this.#mayBeginCluster = false;
+      const { clusterVersion: stated = 0 } = groupOptions;
+      if (stated > 0) this.#mayBeginCluster = false;
       // The version that `init` has chosen is stored, as in `load`.
-      const chosen = this.#isClusterNew() ? options.cluster.initialVersion : groupOptions.clusterVersion;
+      const chosen = this.#isClusterNew() ? options.cluster.initialVersion : stated;
       const version = Math.max(floorOf(this.#deps.build), chosen ?? 0);
       const configuration = initialConfigurationOf(id, groupOptions, options, group.settings, version);
       const replica = replicaOf(id, groupOptions, options.id);
@@ -312,6 +315,7 @@ export class HostGroups {
         this.#deps.storage.setNumber(id, former);
         throw error;
       }
+      if (stated > 0) this.#statedVersions.set(id, stated);
       this.#removed.delete(id);
       this.#stopped.set(id, stored);
       return this.#run(id, group, call);
@@ -412,6 +416,7 @@ export class HostGroups {
     const node = replicaId(this.#identity.node, replica);
     const initialMembers = replica === 0 && this.#deps.options.groups.has(id) ? this.#initialMembers : undefined;
     const commandAfterRestore = options.app.commandAfterRestore?.bind(options.app);
+    const stated = this.#statedVersions.get(id);
     const checks = new StoredChecks();
     const consensus = await recoverConsensus(
       storage,
@@ -423,7 +428,7 @@ export class HostGroups {
         build,
         precedence: precedenceOf(id),
         initialMembers,
-        clusterVersion: this.#clusterVersion,
+        clusterVersion: stated === undefined ? this.#clusterVersion : () => stated,
         commandAfterRestore,
         restoreNeedsState: options.app.previewLog !== undefined,
         date: this.#removalDates.of,
@@ -533,6 +538,7 @@ export class HostGroups {
     this.#throwIfCancelled(call);
     await this.#deps.disk.exclusively(() => storage.removeGroup(id));
     this.#removing.delete(id);
+    this.#statedVersions.delete(id);
     this.#removed.add(id);
     this.#deps.services.events.emit('groupChanged', { group: id, change: 'removed' });
   }
