@@ -243,7 +243,7 @@ describe('a node of an app', () => {
     const noted = async (): Promise<unknown> => {
       const tls = { ca: ca.cert, ...own };
       await using client = new RaftClient({ transport: new WsClientTransport({ tls }), endpoints: [address] });
-      return (await client.status(address)).settings.find(({ name }) => name === 'files')?.value;
+      return (await client.status(address)).problems?.find(({ name }) => name === 'files')?.text;
     };
     const report = async (): Promise<string> => (await fetch(`${urlOf()}/readyz?verbose`)).text();
     expect([await fetchStatus(ops), await fetchStatus(second), await fetchStatus(third)]).to.deep.equal([

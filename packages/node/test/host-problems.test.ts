@@ -7,7 +7,7 @@ import { describe, it } from 'mocha';
 import { CountingApp } from './support/cluster.js';
 
 describe('the host option problems', () => {
-  it('is read at each status, and also fills the settings that released builds read', async () => {
+  it('is read at each status', async () => {
     let isFailing = false;
     const names = ['quota', 'files', 'tasks'];
     await using host = await RaftHost.start({
@@ -22,13 +22,9 @@ describe('the host option problems', () => {
     await using client = new RaftClient({ endpoints: [host.address], transport: new WsClientTransport() });
     expect(await client.status(host.address)).not.to.have.property('problems');
     isFailing = true;
-    const { problems, settings } = await client.status(host.address);
+    const { problems } = await client.status(host.address);
     expect(problems).to.deep.equal(
       names.map((name) => ({ name, text: `bad ${name}`, kind: 'check', severity: 'warning' })),
     );
-    expect(settings).to.deep.include.members([
-      { name: 'files', value: 'bad files' },
-      { name: 'notes', value: 'bad quota; bad tasks' },
-    ]);
   });
 });

@@ -35,16 +35,16 @@ const app = defineApp({
   },
 });
 
-class Cluster extends MemoryCluster<RaftHost, 'old'> {
+class Cluster extends MemoryCluster<RaftHost> {
   readonly lines: string[] = [];
 
   constructor() {
     super({ name: 'live', ids: nodeIds(3) });
   }
 
-  protected override createNode(defaults: NodeDefaults, build?: 'old'): Promise<RaftHost> {
+  protected override createNode(defaults: NodeDefaults): Promise<RaftHost> {
     const hosted = hostApp<DeclaredApp>(app, { log: (line) => this.lines.push(line) });
-    const services = (hosted.servicesToMount ?? []).map((each) => (build === 'old' ? { ...each, duplex: {} } : each));
+    const services = hosted.servicesToMount ?? [];
     return RaftHost.start({ ...defaults, services, groups: { [DEFAULT_GROUP]: { app: hosted } } });
   }
 
@@ -172,23 +172,22 @@ describe('live queries', () => {
     }
   });
 
-  for (const build of [undefined, 'old'] as const)
-    it(`include all resolved commands of a client that never pauses, at ${build ?? 'new'} nodes`, async () => {
-      await using cluster = await new Cluster().start(undefined, build);
-      const { commands, watch } = await cluster.client();
-      let resolved = 0;
-      let results = 0;
-      const writers = Array.from({ length: 4 }, async (_, i) => {
-        await waitFor(cluster.clock, i);
-        while (results < 10) resolved = await commands.add();
-      });
-      for await (const count of watch.count()) {
-        expect(count).to.be.at.least(resolved);
-        if (++results === 10) break;
-        await waitFor(cluster.clock, results);
-      }
-      await Promise.all(writers);
+  it('include all resolved commands of a client that never pauses', async () => {
+    await using cluster = await new Cluster().start();
+    const { commands, watch } = await cluster.client();
+    let resolved = 0;
+    let results = 0;
+    const writers = Array.from({ length: 4 }, async (_, i) => {
+      await waitFor(cluster.clock, i);
+      while (results < 10) resolved = await commands.add();
     });
+    for await (const count of watch.count()) {
+      expect(count).to.be.at.least(resolved);
+      if (++results === 10) break;
+      await waitFor(cluster.clock, results);
+    }
+    await Promise.all(writers);
+  });
 
   it('need no polling beyond 1,024 watches of a client', async () => {
     await using cluster = await new Cluster().start();

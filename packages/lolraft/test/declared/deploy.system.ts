@@ -81,8 +81,8 @@ describe('the second deploy', function () {
     };
     await service.deploy(defineApp({ ...v2, previous: v1, migrate }));
     await until(async () => (await service.node.status()).upgradeError === 'no such column', 'the error');
-    const { settings } = await service.node.client.status();
-    expect(settings.find(({ name }) => name === 'notes')?.value).to.include('the last migration has failed');
+    const { problems = [] } = await service.node.client.status();
+    expect(problems.map(({ text }) => text).join()).to.include('the last migration has failed');
     expect(await service.node.commands.pay('b')).to.deep.equal({ version: 1, balance: 202 });
     await service.deploy(v1);
     await service.node.commands.pay('c');

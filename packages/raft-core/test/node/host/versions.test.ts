@@ -258,4 +258,12 @@ describe('rule 20: the cluster version', () => {
       expect(await versionOf('x')).to.equal(10);
     });
   });
+
+  it('stays as it is if a program asks for a version up to the floor', async () => {
+    await start();
+    expect(await versionOf()).to.equal(11);
+    const leader = IDS.map((id) => cluster.host(id).group('main')).find((each) => each.isLeader);
+    for (const version of [5, 10]) await cluster.end(Promise.resolve(leader?.raiseClusterVersion(version)));
+    expect(await versionOf()).to.equal(11);
+  });
 });
