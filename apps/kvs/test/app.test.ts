@@ -1,4 +1,3 @@
-import type { Command } from '@lolraft/kvs-client';
 import { decodeResponse, encodeCommand, encodeQuery, type Response } from '@lolraft/kvs-client/internal';
 import {
   type AppliedCommand,
@@ -13,7 +12,7 @@ import { describe, it } from 'mocha';
 import { KvsApp } from '../src/machine/app.js';
 import { digest } from '../src/machine/state/digest.js';
 import * as arbitrary from './support/arbitraries.js';
-import { compact, del, listing, put, range, txn } from './support/requests.js';
+import { del, listing, put, range, txn } from './support/requests.js';
 
 const applied = (payloads: readonly Uint8Array[], first = 1): AppliedCommand[] =>
   payloads.map((payload, i) => ({ index: first + i, term: 1, time: 0, payload }));

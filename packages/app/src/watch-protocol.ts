@@ -2,7 +2,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
 /** The service behind `watch`. The first result of a watch is linearizable. */
 export const WATCH_SERVICE = 'lol.app.v1.App';
-/** For clients before 0.3.0: a stream for one watch. Its request is that of a query, and its items are results. */
+/** A stream of the results of one query. Clients of 0.3.0 and 0.4.0 use it if their transport has no duplex calls. */
 export const WATCH_METHOD = 'Watch';
 /**
  * A duplex stream for all watches of a client in one group. The client's first message is the name of the group, or

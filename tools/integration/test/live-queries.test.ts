@@ -1,7 +1,7 @@
 import { type DeclaredApp, DeclaredClient, defineApp, hostApp, Table } from '@lolraft/app';
 import { encodeMessage } from '@lolraft/app/internal';
 import { RaftClient } from '@lolraft/raft-client';
-import { DEFAULT_GROUP, RaftHost } from '@lolraft/raft-core';
+import { type ClientTransport, DEFAULT_GROUP, RaftHost } from '@lolraft/raft-core';
 import { waitFor } from '@lolraft/raft-core/internal';
 import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import { expect } from 'chai';
@@ -187,6 +187,22 @@ describe('live queries', () => {
       await waitFor(cluster.clock, results);
     }
     await Promise.all(writers);
+  });
+
+  it('poll if the transport of the client has no duplex calls', async () => {
+    await using cluster = await new Cluster().start();
+    const { transport, ...connection } = cluster.connection();
+    const withoutDuplex: ClientTransport = {
+      connect: async (...args) => Object.assign(await transport.connect(...args), { duplex: undefined }),
+    };
+    await using raft = new RaftClient({ ...connection, transport: withoutDuplex });
+    const { commands, watch } = new DeclaredClient(app, raft);
+    const count = watch.count();
+    await commands.touch();
+    expect(await next(count)).to.equal(0);
+    await commands.add();
+    expect(await next(count)).to.equal(1);
+    await count.return(undefined);
   });
 
   it('need no polling beyond 1,024 watches of a client', async () => {

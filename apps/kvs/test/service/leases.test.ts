@@ -1,5 +1,5 @@
 import { KvsError, LeaseLostError } from '@lolraft/kvs-client';
-import { NotLeaderError, nodeId } from '@lolraft/raft-core';
+import { NotLeaderError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { text } from '../support/requests.js';

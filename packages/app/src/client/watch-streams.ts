@@ -1,6 +1,7 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   AppError,
+  MethodNotFoundError,
   RaftError,
   systemClock,
   unwrapResponse,
@@ -30,7 +31,11 @@ export interface ServesWatches {
 export class WatchStreams {
   readonly #shared = new WeakMap<RaftClient, SharedStream>();
 
-  /** The results of one watch. Yields nothing if a limit is reached. @param group is empty without shards. */
+  /**
+   * The results of one watch. Yields nothing if a limit is reached or the transport has no duplex calls. The watch
+   * then polls.
+   * @param group is empty without shards.
+   */
   async *results(
     client: RaftClient,
     group: string,
@@ -47,7 +52,9 @@ export class WatchStreams {
         return;
       } catch (error) {
         if (!(error instanceof RaftError) || error instanceof AppError || stream.hasResponded) throw error;
-        if (stream.node === undefined) throw error;
+        if (stream.node !== undefined) continue;
+        if (error instanceof MethodNotFoundError) return;
+        throw error;
       }
     }
   }

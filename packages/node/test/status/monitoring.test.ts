@@ -34,7 +34,10 @@ describe('the monitoring of a node', () => {
     mock.reset();
     mock.method(performance, 'now', () => now);
     async function loggedWithinAMinute(): Promise<string[]> {
-      for (let second = 0; second < 60; second++, now += 1_000) await new Promise((next) => setImmediate(next, poll()));
+      for (let second = 0; second < 60; second++, now += 1_000) {
+        poll();
+        await new Promise((next) => setImmediate(next));
+      }
       return lines.filter((line) => line.includes('kind: waiting'));
     }
     try {

@@ -8,7 +8,7 @@ import type { NodeId, StoreId } from '../model/ids.js';
 import type { MembershipGoal } from '../model/membership.js';
 import type { ConsensusMessage } from '../model/messages.js';
 import { encodeNotes, NO_NOTES, type Notes } from '../model/notes.js';
-import { bindsAnother, type Seat } from '../model/seat.js';
+import { bindsAnother } from '../model/seat.js';
 import { SharedMaps } from '../model/shared-maps.js';
 import type { Role } from '../model/service.js';
 import type { HardState, SnapshotRecord, TaggedRecord } from '../model/state.js';

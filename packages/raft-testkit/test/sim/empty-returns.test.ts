@@ -169,7 +169,7 @@ describe('a member that returns empty', () => {
 
 describe('a removed id', () => {
   it('returns with an empty disk, only by an add, and any number of times', async () => {
-    const { cluster, leader, node } = await threeNodes(true);
+    const { cluster, node } = await threeNodes(true);
     for (let i = 0; i < 3; i++) {
       expect(await change(cluster, { type: 'remove', id: node.id })).to.equal('ok');
       await cluster.until('it stops', () => node.group(0)?.failure?.code === 'REMOVED');

@@ -17,7 +17,6 @@ import {
   type SettingValue,
   type SnapshotPart,
 } from '../../model/service.js';
-import type { VersionRange } from '../../model/versions.js';
 import type { CallContext } from '../../ports/transport.js';
 import type { SessionTable } from '../../sessions/session-table.js';
 import { addReplicaAsLeader, retryDuringChanges } from './add-replica.js';
