@@ -304,6 +304,8 @@ export const KVS: NodeApp<KvsSettings> = {
     };
   },
   directory: ({ shards }) => (shards === undefined ? undefined : DIRECTORY),
+  credential: async ({ shards, shardTokenFile: file }) =>
+    shards === undefined || file === undefined ? undefined : (await import('@lolraft/cli')).readTokenFile(file),
   portFiles: ({ certFile, keyFile, trustedCaFile }) => ({ certFile, keyFile, trustedCaFile }),
   ports: ({ id, httpApi, httpMembers, etcdListen, etcdMembers }) => ({
     httpApi: httpApi === true ? 'required' : 'off',

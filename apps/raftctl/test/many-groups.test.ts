@@ -56,18 +56,21 @@ describe('raftctl cluster-version on nodes with several groups', () => {
     cluster.pointTo('n1');
     await cluster.json(['cluster-version', 'raise', '--yes', '--group', 'anna']);
     expect(await cluster.json(['cluster-version', '--group', 'anna'])).to.include({ clusterVersion: 11 });
+    expect((await cluster.ctl(['cluster-version'])).out).to.match(/has version 10, and up to 11 in .*anna/);
+    expect((await cluster.ctl(['cluster-version', 'raise', '12'])).err).to.include('a cluster version above 11');
 
     await cluster.stop('n2');
     await until(async () => /^n2 .* no$/m.test((await cluster.ctl(['members', '--group', 'bert'])).out), 'n2 is gone');
     const refused = await cluster.ctl(['cluster-version', 'raise', '--yes']);
     expect(refused.err).to.match(/no group was raised, because n2 of group \w+ is not connected/);
+    expect(refused.err).to.include('"raftctl remove n2"');
     expect(cluster.node('n3').group('alone').configuration.clusterVersion).to.equal(10);
     await cluster.startNode('n2');
     await until(async () => (await cluster.ctl(['status'])).code === 0, 'all groups work again');
 
     const terminal = { ...testTerminal([]), ask: () => create('n2', 'late').then(() => 'y') };
     const { out, err } = await cluster.ctl(['cluster-version', 'raise'], terminal);
-    expect([out, err]).to.deep.equal(['every group has at least version 11; raised now: 4', '']);
+    expect([out, err]).to.deep.equal(['every group has at least version 11; groups raised now: 4', '']);
     await until(() => versionsOf(cluster).size === 1, 'all replicas have one version');
     expect([...versionsOf(cluster)]).to.deep.equal([11]);
   });

@@ -629,7 +629,7 @@ describe('commands against a cluster', function () {
     expect(refused.code).to.equal(1);
     expect(refused.err).to.match(/no group was raised, because n1 of group main supports only 10/);
     expect((await cluster.ctl(['cluster-version', 'raise'])).err).to.include('held back at version 10 by n1, n2, n3');
-    expect(await succeeds('cluster-version', 'raise', '6')).to.match(/has at least version 6; raised now: 0/);
+    expect(await succeeds('cluster-version', 'raise', '6')).to.match(/has at least version 6; groups raised now: 0/);
   });
 
   it('cluster-version raise: needs the support of every member, and confirmation', async () => {

@@ -63,6 +63,25 @@ describe('kvs and lock without --bootstrap', function () {
     expect(cluster.nodes.map(({ id }) => cluster.log(id)).join()).to.not.include(token);
   });
 
+  it('joins shards with the token of their nodes, with an access file and no TLS', async () => {
+    cluster = await new ProcessCluster().add('n1');
+    const { token, record } = createToken('nodes', 'admin', Infinity);
+    const file = cluster.file('token', token);
+    const access = cluster.file('access', `token nodes admin never sha256:${record.hash}`);
+    const flags = ['--shards', '2', '--access-file', access, '--shard-token-file', file];
+    await cluster.start('n1', serve('kvs', 'n1', ...flags));
+    const via = cluster.addresses;
+    await cluster.add('n2');
+    const { port, dataDir } = cluster.node('n2');
+    const own = ['--id', 'n2', '--listen', `127.0.0.1:${port}`, '--join', via.join(), '--data-dir', dataDir];
+    await cluster.launch('n2', [process.execPath, programOf('kvs'), 'serve', ...own, ...flags]);
+    await until(
+      () => call('raftctl', 'shards', 'ls', '--json', '--token-file', file).output.includes('"n2"'),
+      'n2 is a host',
+    );
+    expect(cluster.log('n1') + cluster.log('n2')).to.not.include(token);
+  });
+
   it('lets only a flag of init skip an archive that cannot be read', async () => {
     cluster = await new ProcessCluster().add('n1');
     const archive = path.join(cluster.folder, 'mount', 'archive');

@@ -21,7 +21,9 @@ describe('kvs serve --join', function () {
     const client = fleet.client('n1');
     await put(client, 'key', 'value');
     await client.changeMembership([{ type: 'add', id: nodeId('n2'), address, role: 'voter' }]);
-    expect(fleet.log('n2')).to.match(/"voters":\["n1","n2"\],"learners":\[\],"msg":"configuration"/);
+    expect(fleet.log('n2')).to.match(
+      /"voters":\["n1","n2"\],"learners":\[\],"clusterVersion":\d+,"msg":"configuration"/,
+    );
 
     // Both stop, so the first to restart has no member to contact.
     await Promise.all(['n1', 'n2'].map((id) => fleet.terminate(id)));

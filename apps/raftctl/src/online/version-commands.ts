@@ -7,7 +7,9 @@ import { raiseGroups } from './versions/raise-groups.js';
 import { surveyVersions } from './versions/survey-versions.js';
 
 async function show(call: OnlineCall): Promise<number> {
-  const { clusterVersion, highest, members, unknown } = await surveyVersions(call);
+  const { clusterVersion, higher, highest, members, unknown } = await surveyVersions(call);
+  const ahead = Object.keys(higher);
+  const upTo = ahead.length === 0 ? '' : `, and up to ${Math.max(...Object.values(higher))} in ${groupsText(ahead)}`;
   call.show(
     () => [
       table([
@@ -19,14 +21,14 @@ async function show(call: OnlineCall): Promise<number> {
           versions === undefined ? '?' : `${versions.min} to ${versions.max}`,
         ]),
       ]),
-      `the cluster has version ${clusterVersion}; ` +
+      `the cluster has version ${clusterVersion}${upTo}; ` +
         (highest === undefined
           ? 'not every member says what it supports'
           : highest > clusterVersion
             ? `every member supports ${highest}`
             : 'there is none above it that every member supports'),
     ],
-    () => ({ clusterVersion, highest, members }),
+    () => ({ clusterVersion, higher, highest, members }),
   );
   if (unknown.length > 0) call.terminal.note(`raftctl: warning: the version of ${groupsText(unknown)} is not known`);
   return EXIT.ok;
@@ -37,7 +39,7 @@ export function versionCommand(calls: Calls): Command {
     .description('show or raise the cluster version, which decides which formats its members may write')
     .addCommand(
       new Command('show')
-        .description('show the lowest version of any group, and the versions that each member supports')
+        .description('show the versions of the groups, and those that each member supports')
         .action(calls.online(show, { anyGroup: true })),
       { isDefault: true },
     )

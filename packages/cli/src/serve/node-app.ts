@@ -34,6 +34,8 @@ export interface NodeApp<Own extends object = object> {
    * node's groups.
    */
   directory?(own: Own): string | undefined;
+  /** @internal The token with which the node calls other nodes, also to find its cluster. */
+  credential?(own: Own): Promise<string | undefined>;
   /** @internal The certificate files of the app's own port. The node reloads them: see `AppSecurity.port`. */
   portFiles?(own: Own): PortFiles;
   /** @internal The ports on which the app serves data, besides that of the node. */

@@ -67,6 +67,7 @@ export async function serve<Own extends object>(
   const { id, groups, restore: file, restoreIndex, drainDelay, drainTimeout } = initialSettings;
   const warn = (text: string): void => log.warn(text);
   const archive = checkLocations(initialSettings, warn);
+  const credential = await app.credential?.(initialSettings);
   const clients = new AnyClientTransport(security.tls);
   security.onTls((tls) => clients.reload(tls));
   const opened = await openResources(initialSettings, ports, security, log).catch((error: unknown) => {
@@ -88,6 +89,7 @@ export async function serve<Own extends object>(
     ...opened,
     security,
     clients,
+    credential,
     waitingTransport: () => openTransport(settings, security, warn),
     backup: {
       file,

@@ -1,3 +1,4 @@
+import { diagnose } from '@lolraft/raft-client/internal';
 import {
   GroupNotFoundError,
   RaftError,
@@ -313,6 +314,15 @@ describe('a status survey', () => {
     const members = MEMBERS.map((each) => (each.role === 'learner' ? { ...each, promoting: true as const } : each));
     const n1 = status('n1', { role: 'leader', membership: { ...status('n1').membership, members } });
     expect(isHealthy((await survey(client({ ...ALL, 'ws://n1:1': n1 }), ['ws://n1:1'])).answers)).to.equal(false);
+  });
+
+  it('advises an upgrade for such a learner whose build lacks the cluster version', async () => {
+    const members = MEMBERS.map((each) => (each.role === 'learner' ? { ...each, promoting: true as const } : each));
+    const peers = members.map(({ id }) => ({ id, connected: true, versions: { min: 1, max: 10 } })) as never;
+    const membership = { ...status('n1').membership, members };
+    const n1 = status('n1', { role: 'leader', clusterVersion: 11, peers, membership });
+    const { problems } = diagnose((await survey(client({ ...ALL, 'ws://n1:1': n1 }), ['ws://n1:1'])).answers);
+    expect(JSON.stringify(problems.find(({ kind }) => kind === 'promoting'))).to.include('lacks cluster version 11');
   });
 
   it('shows a problem once if a node also sends it as a setting', async () => {

@@ -32,13 +32,14 @@ export const HOST_LINES = [
     'configuration',
     'info',
     'configuration',
-    ['group', 'index', 'voters', 'learners', 'from'],
-    ({ group, index, configuration: { voters, outgoing, learners } }) => ({
+    ['group', 'index', 'voters', 'learners', 'from', 'clusterVersion'],
+    ({ group, index, configuration: { voters, outgoing, learners, clusterVersion } }) => ({
       group,
       index,
       voters: idsOf(voters),
       learners: idsOf(learners),
       ...(outgoing.length > 0 ? { from: idsOf(outgoing) } : undefined),
+      clusterVersion,
     }),
   ),
   line('peerUp', 'info', 'peer up', ['peer'], (event) => ({ ...event })),

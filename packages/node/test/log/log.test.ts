@@ -83,11 +83,13 @@ describe('the log', () => {
           voters: [member('n1'), member('n3')],
           outgoing: [member('n1'), member('n2')],
           learners: [],
+          clusterVersion: 10,
         } as never,
       });
     });
     expect(lines[0]).to.include({ level: 'info', msg: 'role', role: 'follower', term: 3, leader: 'n2' });
     expect(lines[1]).to.deep.include({ msg: 'configuration', index: 7, voters: ['n1', 'n3'], from: ['n1', 'n2'] });
+    expect(lines[1]).to.include({ clusterVersion: 10 });
   });
 
   it('reports why a group has stopped: a removal as info, anything else as fatal', () => {

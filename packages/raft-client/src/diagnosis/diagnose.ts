@@ -219,8 +219,13 @@ function learnerProblems(leader: NodeStatus): Problem[] {
     ({ id, promoting }) => promoting === true || catchingUp.some((each) => each.id === id),
   );
   const wait = byHand('keep it running: the leader promotes it when it has caught up');
+  const upgrade = byHand(`its build lacks cluster version ${leader.clusterVersion}: upgrade it, or remove it`);
+  const isOutdated = (id: string): boolean =>
+    (leader.peers.find((peer) => peer.id === id)?.versions?.max ?? Infinity) < leader.clusterVersion;
   if (intended.length > 0)
-    return intended.map(({ id }) => errorOf('promoting', `${id} does not vote yet`, wait, { subject: id }));
+    return intended.map(({ id }) =>
+      errorOf('promoting', `${id} does not vote yet`, isOutdated(id) ? upgrade : wait, { subject: id }),
+    );
   const voters = members.length - learners.length;
   const lacksVote = voters % 2 === 0 || (voters === 1 && members.length >= 3);
   if (!lacksVote || joint) return [];

@@ -62,7 +62,7 @@ async function plainGroups(call: OnlineCall): Promise<ClusterGroups> {
       if (group !== connection.group) ofGroup.setEndpoints(addresses.get(group) ?? endpoints);
       return run(ofGroup);
     },
-    removalOf: (group, member) => (group === connection.group ? member : `${member} --group ${group}`),
+    removalOf: (_, member) => hostOfReplica(member),
   };
 }
 

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli';
 import { wholeNumber } from '@lolraft/cli/internal';
 import { groupsText } from '@lolraft/raft-client/internal';
-import { type MemberStatus, type NodeStatus, RaftError } from '@lolraft/raft-core';
+import { InvalidArgumentError, type MemberStatus, type NodeStatus, RaftError } from '@lolraft/raft-core';
 import { CLUSTER_VERSION_MAX, hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { noteOneGroup } from '../one-group.js';
@@ -35,7 +35,10 @@ export async function raiseGroups(call: RaiseCall, text: string | undefined): Pr
   });
   if (expected !== undefined) await noteOneGroup(call);
   const members = [...statuses.values()].flatMap(supportOf);
-  const heldBackBy = noteHeldBack(call, members, wanted);
+  const newest = members.reduce((highest, { max = 0 }) => Math.max(highest, max), CLUSTER_VERSION_MAX);
+  if (wanted !== undefined && wanted > newest)
+    throw new InvalidArgumentError(`neither a node nor this command knows a cluster version above ${newest}`);
+  const heldBackBy = noteHeldBack(call, members, wanted ?? newest);
   const version = wanted ?? members.reduce((lowest, { max = Infinity }) => Math.min(lowest, max), Infinity);
   const due = new Map([...statuses].filter(([, { clusterVersion }]) => clusterVersion < version));
   const behind = members.find(({ group, max = 0 }) => due.has(group) && max < version);
@@ -59,7 +62,7 @@ export async function raiseGroups(call: RaiseCall, text: string | undefined): Pr
     call.terminal.note(`raftctl: warning: no node runs ${groupsText(groups.stopped)}: run this again once one does`);
   const subject = statuses.size === 1 ? `group ${[...statuses.keys()].join()}` : 'every group';
   call.show(
-    () => `${subject} has at least version ${version}; raised now: ${raised.length}`,
+    () => `${subject} has at least version ${version}; groups raised now: ${raised.length}`,
     () => ({ clusterVersion: version, index, raised, heldBackBy }),
   );
   return EXIT.ok;
@@ -73,14 +76,10 @@ function supportOf(leader: NodeStatus): Support[] {
   });
 }
 
-/** Notes and returns the nodes that lack the wanted version: by default the highest of any node or this build. */
-function noteHeldBack(
-  { json, terminal }: RaiseCall,
-  members: readonly Support[],
-  wanted: number | undefined,
-): string[] {
+/** Notes and returns the nodes that lack the wanted version. */
+function noteHeldBack({ json, terminal }: RaiseCall, members: readonly Support[], highest: number): string[] {
   const known = [...new Set(members.flatMap(({ max }) => max ?? []))];
-  const [lowest, highest] = [Math.min(...known), wanted ?? Math.max(CLUSTER_VERSION_MAX, ...known)];
+  const lowest = Math.min(...known);
   const behind = members.filter(({ max = highest }) => max < highest);
   const ids = [...new Set(behind.map(({ id }) => hostOfReplica(id)))].sort();
   if (ids.length > 0 && !json)

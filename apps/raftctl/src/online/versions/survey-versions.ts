@@ -19,6 +19,8 @@ interface MemberBuild {
 export interface Versions {
   /** The lowest version of any group that responds. */
   readonly clusterVersion: number;
+  /** The groups with a higher version, as after an interrupted raise. A rollback depends on them. */
+  readonly higher: Readonly<Record<string, number>>;
   /** The highest version that every member supports. Undefined if any member's versions are unknown. */
   readonly highest: number | undefined;
   /** Each node once. */
@@ -47,8 +49,12 @@ export async function surveyVersions(call: OnlineCall): Promise<Versions> {
     if (byNode.get(hostOfReplica(member.id))?.versions === undefined) byNode.set(hostOfReplica(member.id), member);
   const members = [...byNode.values()];
   const maxima = members.flatMap(({ versions }) => versions?.max ?? []);
+  const statuses = known.flatMap(({ best }) => best ?? []);
+  const clusterVersion = Math.min(...statuses.map((each) => each.clusterVersion));
+  const above = statuses.filter((each) => each.clusterVersion > clusterVersion);
   return {
-    clusterVersion: Math.min(...known.flatMap(({ best }) => best?.clusterVersion ?? [])),
+    clusterVersion,
+    higher: Object.fromEntries(above.map((each) => [each.group, each.clusterVersion])),
     highest: maxima.length > 0 && maxima.length === members.length ? Math.min(...maxima) : undefined,
     members,
     unknown: [...[...others.keys()].filter((_, i) => !isKnown(surveys[i])), ...groups.stopped],

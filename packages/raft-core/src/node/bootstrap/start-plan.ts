@@ -183,7 +183,7 @@ function refusalOfStore(facts: StartFacts, cluster: string): string | undefined 
   )
     return (
       `was made with another cluster name or token than ${JSON.stringify(name)} has: use those of its first start, ` +
-      `or another directory. If the token is lost, name the cluster by its id, ${cluster}`
+      `or another directory. If it has this service's data and the token is lost, name the cluster by its id, ${cluster}`
     );
   const restart = 'It has no data: delete it, and start the node again';
   if (hasBackup && (store.kind === 'prepared' || (store.kind === 'recorded' && bootstrap === 'auto')))
