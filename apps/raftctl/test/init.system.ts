@@ -334,6 +334,13 @@ describe('raftctl init', () => {
   });
 
   describe('the cluster version', () => {
+    it('fails the command if the cluster has begun above the flag', async () => {
+      await startAll(...IDS);
+      await cluster.json(['init']);
+      const { code, err } = await cluster.ctl(['init', '--cluster-version', '10']);
+      expect([code, err.includes('had begun with a version above 10')]).to.deep.equal([1, true]);
+    });
+
     const cases: [what: string, flags: string[], expected: number][] = [
       ['the highest', [], CLUSTER_VERSION_MAX],
       ['that of the flag', ['--cluster-version', '10'], 10],

@@ -1,10 +1,9 @@
 import { type Clock, RESTORE_GAP } from '@lolraft/raft-core';
-import { RESTORE_TERM_GAP } from '@lolraft/raft-core/internal';
 import type { Request } from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { Meta } from '../machine/snapshot.js';
 import { CallerMigrations } from './caller-migrations.js';
-import { type LogPosition, positionOfBase } from './entry.js';
+import { indexOfBase } from './entry.js';
 import { hasDatabase } from '../state/database.js';
 import { migrationsText, type Plan, planFor } from './plan.js';
 
@@ -18,15 +17,14 @@ interface Failure {
 /** What this node's code may do with a state that has a log of changes. `Deploy` acts on it. */
 export class Build {
   readonly #machine: ReplicatedState;
-  readonly #reached: () => LogPosition;
+  readonly #commitIndex: () => number;
   #failure: Failure | undefined;
   #cached: { readonly manifest: Meta['manifest']; readonly plan: Plan } | undefined;
   #callers: { readonly plan: Plan; readonly migrations: CallerMigrations } | undefined;
 
-  /** @param reached a term and an index that the group is known to have reached. */
-  constructor(machine: ReplicatedState, reached: () => LogPosition) {
+  constructor(machine: ReplicatedState, commitIndex: () => number) {
     this.#machine = machine;
-    this.#reached = reached;
+    this.#commitIndex = commitIndex;
   }
 
   get hasFailed(): boolean {
@@ -82,14 +80,12 @@ export class Build {
   }
 
   /**
-   * Whether the state comes from a restore or a forced recovery, and no entry has changed it since. Both skip terms,
-   * but only a leader knows its term. The other nodes notice the indexes that a restore with `start` skips.
+   * Whether the state comes from a restore, and no entry has changed it since. A restore skips indexes. A forced
+   * recovery skips only terms, and must not let a node with outdated code convert the state.
    */
   get isJustRestored(): boolean {
     const { base } = this.#machine.meta;
-    if (base === undefined) return false;
-    const [last, { term, index }] = [positionOfBase(base), this.#reached()];
-    return term - last.term >= RESTORE_TERM_GAP || index - last.index >= RESTORE_GAP;
+    return base !== undefined && this.#commitIndex() - indexOfBase(base) >= RESTORE_GAP;
   }
 
   /** Whether the state is a restored one that the leader converts for this code, which logs calls. */

@@ -33,13 +33,11 @@ export class ChangesMode implements Mode {
   #waiting: WaitingTasks;
   #host: AppHost | undefined;
   #deploy: Deploy | undefined;
-  /** The last term that this node has led. */
-  #ledTerm = 0;
 
   constructor(deps: ChangesDeps) {
     const { machine, log } = deps;
     this.#deps = deps;
-    this.build = new Build(machine, () => ({ term: this.#ledTerm, index: this.#host?.logStatus?.().commitIndex ?? 0 }));
+    this.build = new Build(machine, () => this.#host?.logStatus?.().commitIndex ?? 0);
     this.evaluator = machine.latest.migrations && new LeaderEvaluator(machine, () => this.build.mayRun);
     this.#waiting = new WaitingTasks(machine.latest, log);
   }
@@ -172,7 +170,6 @@ export class ChangesMode implements Mode {
 
   async lead(leader: Leader): Promise<void> {
     const { machine, entries, log } = this.#deps;
-    this.#ledTerm = leader.term;
     // The former leader may have handed over because its migration has failed.
     entries.members.poll();
     onAbort(leader.signal, () => {

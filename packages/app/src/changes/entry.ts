@@ -34,16 +34,13 @@ export interface Changes extends Evaluated {
 export const MAX_KEPT_INPUT = 1_024;
 
 /** The value of `Meta.base` after an entry. A counter would not tell the entries of two leaders apart. */
-export function baseAfter({ term, index }: LogPosition): string {
+export function baseAfter({ term, index }: Pick<AppliedCommand, 'term' | 'index'>): string {
   return `${term} ${index}`;
 }
 
-export type LogPosition = Pick<AppliedCommand, 'term' | 'index'>;
-
-/** The reverse of `baseAfter`. The empty base, with which a log of changes begins, precedes all entries. */
-export function positionOfBase(base: string): LogPosition {
-  const [term = 0, index = 0] = base.split(' ', 2).map(Number);
-  return { term, index };
+/** The index in a value of `baseAfter`. The empty base, with which a log of changes begins, precedes all entries. */
+export function indexOfBase(base: string): number {
+  return Number(base.split(' ')[1] ?? 0);
 }
 
 /** @param state the JSON text of `Changes.state`. It needs `evaluated.base`. */

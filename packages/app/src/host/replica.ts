@@ -250,7 +250,7 @@ export class Replica {
           ...modes.changes.describe(),
         }),
       versionsInUse: () => machine.latest.previous && versionsInUse(machine, this.#host),
-      // It appends no command, but makes a restore skip terms, which fencing tokens and `Build.isJustRestored` need.
+      // It appends no command, but makes a restore skip terms, which fencing tokens need.
       commandAfterRestore: () => ({ payload: new Uint8Array(), isVersionOnly: true, clusterVersion: CLUSTER_VERSION }),
       prepareErasure: (signal) => expireKeys(this, signal),
       attachToHost: (host) => this.#attach(host),

@@ -349,17 +349,19 @@ describe('a deploy of an app that replicates changes', () => {
     expect((await restored.leader()).replica.machine.mode === 'changes').to.equal(false);
   });
 
-  it('goes back by a restore that skips no index, unless code that replicates changes has led since', async () => {
+  it('stays after a gap in the terms alone, as in a recovery, and once its code has led after a restore', async () => {
     const calls = defineApp(parts);
     await using cluster = await Cluster.of(build());
     await cluster.client.commands.add({});
     const backup = await cluster.save();
-    await using back = new Cluster(calls, 1);
-    back.restore = backup;
-    await back.start();
-    expect(await back.client.commands.add({})).to.equal(2);
+    await using recovered = new Cluster(calls, 1);
+    recovered.restore = backup;
+    await recovered.start();
+    await recovered.logged('this build logs calls');
+    await recovered.pass(10_000);
+    expect(recovered.node('n1').replica.machine.mode).to.equal('changes');
     await using stays = new Cluster(build(), 1);
-    stays.restore = backup;
+    stays.restore = () => changeSnapshot(backup(), { index: (index) => index + RESTORE_GAP });
     await stays.start();
     await stays.pass(10_000);
     await stays.replace('n1', calls);

@@ -123,6 +123,12 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
     () => [...linesOf(result), ...(versions === undefined ? [] : [versionLine(versions, maxVersion)])],
     () => ({ ...result, clusterVersion: versions?.clusterVersion }),
   );
+  if (versions !== undefined && versions.clusterVersion > (maxVersion ?? Infinity))
+    throw new RaftError(
+      'CLUSTER_VERSION',
+      `the cluster had begun with a version above ${maxVersion}, and that never falls. For another one, start empty ` +
+        'nodes with the manual bootstrap, and run this again',
+    );
   return EXIT.ok;
 }
 
