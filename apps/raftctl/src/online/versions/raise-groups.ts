@@ -126,8 +126,9 @@ async function inEachGroup(
         // `atGroupHosts` and the exit code need the error of a single group as it is.
         if (groups.addresses.size === 1 && groups.addresses.has(group)) throw error;
         if (!(await groups.list()).includes(group)) return;
-        // A listed group that no host runs yet is being created.
-        const isBusy = error.code === 'CHANGE_IN_PROGRESS' || error.code === 'GROUP_NOT_FOUND';
+        // A listed group that no host runs is being created. All members have passed the check, so one that is not
+        // connected has a new leader, or restarts.
+        const isBusy = ['CHANGE_IN_PROGRESS', 'GROUP_NOT_FOUND', 'CLUSTER_VERSION'].includes(error.code);
         if (!isBusy || performance.now() >= deadline)
           throw new RaftError(error.code, `group ${group}: ${error.message}. Run this again`, { cause: error });
       }
