@@ -18,11 +18,15 @@ describe('empty members in the simulation', function () {
   });
 
   it('take no unreadable archive for an empty one, and repeat their traces', () => {
-    const flags = '--scenario silence --service kvs --archive yes --fault allDisks --twice --seeds 2,11';
+    const flags = '--scenario silence --service kvs --archive yes --fault allDisks --twice --seeds ';
     expectToPass(flags, { 'unreadable archive': 4 });
   });
 
   it("restore one member's file, although the archive of the others has a backup", () => {
     expectToPass('--scenario silence --seeds 32', { lateBackup: 1 });
+  });
+
+  it('join the cluster of silent members that had another id, once their directories are empty', () => {
+    expectToPass('--scenario silence --seeds 270106018,270106020', { 'blocked member': 2 });
   });
 });

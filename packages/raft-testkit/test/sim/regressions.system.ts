@@ -2,7 +2,7 @@ import { DEFAULT_CONSENSUS_OPTIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
-import { decodeReplay, runScenario, type Scenario, steadyScenario } from '../../src/sim/index.js';
+import { decodeReplay, runScenario, runSeed, type Scenario, steadyScenario } from '../../src/sim/index.js';
 
 const STEADY = steadyScenario(3);
 const TIMEOUT = 500;
@@ -104,6 +104,11 @@ describe('regression scenarios', () => {
       }
     });
   }
+
+  it('a group begins although a member has lost its disk before that', async () => {
+    const { violation } = await runSeed(1799172387);
+    expect(violation, `${violation?.rule}: ${violation?.what}`).to.equal(undefined);
+  });
 
   it('a group finds a leader after its first leaders have failed within their first entries', async () => {
     const file = new URL('../../../test/sim/first-leaders-fail.json', import.meta.url);

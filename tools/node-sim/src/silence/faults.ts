@@ -4,7 +4,7 @@ import { ARCHIVE_URL } from '../world/bucket.js';
 import { insist } from '../world/raftctl.js';
 import { type Run, SKIP_ARCHIVE } from './run.js';
 
-const BLOCKED_ADVICE = 'To join that cluster, delete the data directory';
+const BLOCKED_ADVICE = 'delete the empty data directory of this node';
 
 /** A member of a new cluster is absent, or its archive cannot be read. */
 async function firstStart(run: Run): Promise<void> {

@@ -87,7 +87,11 @@ export class DiskLosses {
       const { ledgers } = this.#cluster;
       // A cluster that was bootstrapping may have accepted the new disk, and may depend on it by now.
       const isAccepted = ledgers.every((_, index) => node.group(index)?.consensusState.seated === true);
-      if (!isOld && (isAccepted || node.autoRenew === true)) {
+      // A group that has not begun needs this node to say that it is empty, and has no leader that could renew it.
+      const isNeeded = ledgers.some(({ group }) =>
+        this.#cluster.nodes.every(({ disk }) => !disk.group(groupId(group))?.lastIndex),
+      );
+      if (!isOld && (isAccepted || isNeeded || node.autoRenew === true)) {
         this.#confirm(node);
         return;
       }
