@@ -18,7 +18,7 @@ describe('empty members in the simulation', function () {
   });
 
   it('take no unreadable archive for an empty one, and repeat their traces', () => {
-    const flags = '--scenario silence --service kvs --archive yes --fault allDisks --twice --seeds ';
+    const flags = '--scenario silence --service kvs --archive yes --fault allDisks --twice --seeds 2,3';
     expectToPass(flags, { 'unreadable archive': 4 });
   });
 
