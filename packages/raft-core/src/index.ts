@@ -77,6 +77,7 @@ export {
   supports,
   requireClusterVersion,
   CLUSTER_VERSION,
+  type BuildVersions,
   type VersionRange,
   type PeerBuild,
 } from './model/versions.js';

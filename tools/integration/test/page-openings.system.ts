@@ -67,9 +67,11 @@ describe('the opening of a page', function () {
     });
     after(() => project.remove());
 
-    // Not with kvs, which raises the version of a new cluster by itself.
-    it('docs/upgrade.md raises the version', async () => {
-      expect(await project.follow('docs/upgrade.md')).to.match(/has version 1\b.*has version 10\b/s);
+    // `upgrade.release.ts` runs the same command on a cluster below that version.
+    it('docs/upgrade.md shows the version, and repeats a raise without effect', async () => {
+      expect(await project.follow('docs/upgrade.md')).to.match(
+        /has version 11\b.*at least version 11; groups raised now: 0/s,
+      );
     });
 
     it('docs/lock.md takes locks, and elects a leader', async () => {

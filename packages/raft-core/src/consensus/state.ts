@@ -12,7 +12,7 @@ import { bindsAnother } from '../model/seat.js';
 import { SharedMaps } from '../model/shared-maps.js';
 import type { Role } from '../model/service.js';
 import type { HardState, SnapshotRecord, TaggedRecord } from '../model/state.js';
-import { BUILD_VERSIONS, type PeerBuild, type VersionRange } from '../model/versions.js';
+import { BUILD_VERSIONS, type PeerBuild, type BuildVersions } from '../model/versions.js';
 import { Configurations, shareConfiguration } from './membership/configurations.js';
 import type { Effect } from './effects.js';
 import { pushCompact } from './push-compact.js';
@@ -57,7 +57,7 @@ export interface Identity {
   /** The realm in which other nodes can read this node's snapshot tags. `undefined` if they are local. */
   readonly realm?: string | undefined;
   /** The supported cluster versions. Default: those of this build. */
-  readonly build?: VersionRange;
+  readonly build?: BuildVersions;
   /**
    * Selects the voter that campaigns first. Equal on all nodes and different per group, to spread leaders across
    * hosts. Default: 0, the first voter of the configuration.
@@ -226,7 +226,7 @@ export interface Leadership {
  */
 export class ConsensusState {
   readonly identity: Identity;
-  readonly build: VersionRange;
+  readonly build: BuildVersions;
   options: ConsensusOptions;
   /** Maximum bytes of entries per message that all peers accept. */
   maxMessageBytes = Infinity;

@@ -7,7 +7,11 @@ export interface VersionRange {
   readonly min: number;
   /** The highest supported cluster version. */
   readonly max: number;
-  /** @internal A lower floor, with which a test runs a node like one of an earlier release. */
+}
+
+/** The cluster versions of a build. Only tests pass their own, to run a node like one of another release. */
+export interface BuildVersions extends VersionRange {
+  /** The version to which its leaders raise a lower group. Default: `CLUSTER_VERSION`, or `max` if that is lower. */
   readonly floor?: number;
 }
 
@@ -24,7 +28,7 @@ export const CLUSTER_VERSION_MIN = 1;
 export const CLUSTER_VERSION_MAX = 11;
 export const BUILD_VERSIONS: VersionRange = { min: CLUSTER_VERSION_MIN, max: CLUSTER_VERSION_MAX };
 
-export function floorOf({ max, floor = Math.min(CLUSTER_VERSION, max) }: VersionRange): number {
+export function floorOf({ max, floor = Math.min(CLUSTER_VERSION, max) }: BuildVersions): number {
   return floor;
 }
 

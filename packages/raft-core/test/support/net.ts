@@ -46,7 +46,7 @@ export interface NetOptions {
 }
 
 /** Like 0.4.0, it leaves a group below the floor. */
-export const RELEASED_BUILD: PeerBuild = { min: 1, max: 10, floor: 1 };
+export const RELEASED_BUILD = { min: 1, max: 10, floor: 1 };
 
 const BASE: Partial<ConsensusOptions> = { heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 2000 };
 

@@ -17,7 +17,7 @@ import {
   StorageFullError,
   type RaftApp,
   type RaftGroup,
-  type VersionRange,
+  type BuildVersions,
 } from '@lolraft/raft-core';
 import { numberOfReplica, BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { GroupChecker, type ImageOf } from './checks/group-checker.js';
@@ -95,7 +95,7 @@ interface Incarnation {
 }
 
 /** Whether the error is the expected stop of a build that does not support the cluster version (rule 20). */
-function isTooOld(error: unknown, { max }: VersionRange): boolean {
+function isTooOld(error: unknown, { max }: BuildVersions): boolean {
   return max < BUILD_VERSIONS.max && error instanceof RaftError && error.code === 'UNKNOWN_ENTRY';
 }
 
@@ -114,7 +114,7 @@ export class SimNode {
   readonly snapshots: SimSnapshotStorage;
   settings: NodeSettings;
   /** The cluster versions that the node's build supports, from the next start on. */
-  build: VersionRange = BUILD_VERSIONS;
+  build: BuildVersions = BUILD_VERSIONS;
   /** Whether that build supports rest. */
   knowsRest = true;
   /** @internal The `notBefore` of its certificate, from the next start on. Undefined: it has none. */
@@ -340,7 +340,7 @@ export class SimNode {
     });
   }
 
-  #started(incarnation: Incarnation, host: RaftHost, build: VersionRange): void {
+  #started(incarnation: Incarnation, host: RaftHost, build: BuildVersions): void {
     const { kernel, ledgers } = this.#deps;
     incarnation.host = host;
     incarnation.checkers = ledgers.map((ledger, index) => {

@@ -22,7 +22,7 @@ import { directoryCodec } from '../../src/directory/directory-app.js';
 import { type MapResponse, mapApp, mapCodec } from './map-app.js';
 
 /** Hosts with this build act like those of 0.4.0 in a service at cluster version 1, whose map has no stores or id. */
-export const RELEASED: VersionRange = { min: 1, max: 10, floor: 1 };
+export const RELEASED = { min: 1, max: 10, floor: 1 };
 
 /** Makes the leader of the directory refuse later changes of the map. */
 function withVersionCheck(options: GroupOptions): GroupOptions {

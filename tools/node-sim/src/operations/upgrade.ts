@@ -1,6 +1,6 @@
 // A cluster at version 1 is upgraded node by node under load, and may roll back (rule 20). The older build differs only
 // in its cluster versions: its apps are those of this build.
-import { CLUSTER_VERSION, DEFAULT_GROUP, RaftHost, type VersionRange } from '@lolraft/raft-core';
+import { CLUSTER_VERSION, DEFAULT_GROUP, RaftHost } from '@lolraft/raft-core';
 import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import { type Runtime, runtime } from '../runtime/current.js';
 import { chooseService } from '../services/choose.js';
@@ -11,7 +11,7 @@ import { create } from '../world/runbooks.js';
 import { Violation, type World } from '../world/world.js';
 import { Production } from './production.js';
 
-const RELEASED: VersionRange = { min: 1, max: CLUSTER_VERSION, floor: 1 };
+const RELEASED = { min: 1, max: CLUSTER_VERSION, floor: 1 };
 
 /** The processes that run a build like the last release. */
 const releasedProcesses = new WeakSet<Runtime>();

@@ -14,7 +14,7 @@ import type { ReceivedEnvelope } from '../../model/messages.js';
 import { isRemoving, REMOVAL_NOTES } from '../../model/notes.js';
 import { hostOfReplica, replicaId } from '../../model/replica-ids.js';
 import { storedMemberName } from '../../model/replica-names.js';
-import { floorOf, type PeerBuild, type VersionRange } from '../../model/versions.js';
+import { floorOf, type PeerBuild, type BuildVersions } from '../../model/versions.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import type { StoredGroup, StoredState } from '../../ports/storage.js';
 import type { PeerIdentity } from '../../ports/transport.js';
@@ -73,7 +73,7 @@ export interface GroupsDeps {
   readonly services: HostServices;
   readonly storage: ReplicaStorage;
   readonly disk: DiskWriter;
-  readonly build: VersionRange;
+  readonly build: BuildVersions;
 }
 
 function buildOf({ clusterVersionMin, clusterVersionMax, rests = false }: PeerIdentity): PeerBuild {

@@ -5,7 +5,7 @@ import { membersOf } from '../../model/configuration.js';
 import { hostOfReplica, numberOfReplica, replicaId } from '../../model/replica-ids.js';
 import { envelopeGroup, parseEnvelopeGroup } from '../../model/replica-names.js';
 import type { BackupStatus, FailedCheck, HostCondition, NodeStatus } from '../../model/service.js';
-import { BUILD_VERSIONS, type VersionRange } from '../../model/versions.js';
+import { BUILD_VERSIONS, type BuildVersions } from '../../model/versions.js';
 import { callHandler } from '../../ports/call-handler.js';
 import type { Clock } from '../../ports/clock.js';
 import type { Mounting } from '../../ports/mounted-service.js';
@@ -115,7 +115,7 @@ export class RaftHost {
   /** @internal Set by the monitoring, which also runs outside the core. */
   deployStatus: (() => Pick<HostCondition, 'ready' | 'lastMigration'>) | undefined;
   #mounts = new Mounts([]);
-  readonly #build: VersionRange;
+  readonly #build: BuildVersions;
   #limits: HostLimits;
   #peers: ReadonlyMap<NodeId, string> = new Map();
   readonly #peersUp = new Set<NodeId>();
@@ -135,7 +135,7 @@ export class RaftHost {
     stored: StoredState,
     replicas: ReplicaStorage,
     clusterId: ClusterId,
-    build: VersionRange,
+    build: BuildVersions,
     start: RecordedStart,
   ) {
     this.id = options.id;
@@ -254,12 +254,12 @@ export class RaftHost {
    * @param build the cluster versions that this node supports, for tests of mixed-version clusters.
    * @throws {RaftError} that says what to do. The transport and the stores are closed then.
    */
-  static start(input: MountingHostOptions, build: VersionRange = BUILD_VERSIONS): Promise<RaftHost> {
+  static start(input: MountingHostOptions, build: BuildVersions = BUILD_VERSIONS): Promise<RaftHost> {
     // A request may start the host, and its sockets would keep that context.
     return detached(() => RaftHost.#open(input, build));
   }
 
-  static async #open(input: MountingHostOptions, build: VersionRange): Promise<RaftHost> {
+  static async #open(input: MountingHostOptions, build: BuildVersions): Promise<RaftHost> {
     let host: RaftHost | undefined;
     try {
       const options = checkedOptions(input);

@@ -1,4 +1,4 @@
-import { CLUSTER_VERSION, type GroupSettings, type VersionRange } from '@lolraft/raft-core';
+import { CLUSTER_VERSION, type GroupSettings, type BuildVersions } from '@lolraft/raft-core';
 import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import type { CallEnd } from '../workload/calls.js';
 import type { SimRandom } from '../kernel/random.js';
@@ -7,7 +7,7 @@ import type { SimCluster } from '../sim-cluster.js';
 import type { SimNode } from '../sim-node.js';
 
 /** A build like the last release: it supports the floor, but begins a cluster at version 1, and leaves it there. */
-const RELEASED: VersionRange = { min: BUILD_VERSIONS.min, max: CLUSTER_VERSION, floor: 1 };
+const RELEASED = { min: BUILD_VERSIONS.min, max: CLUSTER_VERSION, floor: 1 };
 
 /**
  * Draws a session limit to set under load. Commands must still be applied exactly once, and calls must still settle.
@@ -101,7 +101,7 @@ export class Upgrader {
   }
 
   /** Switches the node to `build`, and restarts it if it is running another one. */
-  #switchBuild(node: SimNode, build: VersionRange): void {
+  #switchBuild(node: SimNode, build: BuildVersions): void {
     if (node.build === build) return;
     const { kernel } = this.#cluster;
     kernel.trace.tell(kernel.now, node.id, `-- runs a build of cluster versions up to ${build.max} from now on`);
