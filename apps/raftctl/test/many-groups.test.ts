@@ -1,4 +1,5 @@
 import { until } from '@lolraft/tool-process-kit';
+import { RaftError } from '@lolraft/raft-core';
 import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
@@ -74,6 +75,22 @@ describe('raftctl cluster-version on nodes with several groups', () => {
     await until(() => versionsOf(cluster).size === 1, 'all replicas have one version');
     expect([...versionsOf(cluster)]).to.deep.equal([11]);
   });
+
+  for (const code of ['CLUSTER_VERSION', 'GROUP_NOT_FOUND'] as const)
+    it(`repeats the raise of a group that fails with ${code} after the check`, async () => {
+      const options = { groups: GROUPS, build: BUILD_VERSIONS, initialVersion: 10 };
+      await using cluster = await TestCluster.start('repeated', 3, undefined, options);
+      await until(async () => (await cluster.ctl(['status'])).code === 0, 'all groups work');
+      let failures = 4;
+      for (const group of cluster.running.map((host) => host.group('anna'))) {
+        const raise = group.raiseClusterVersion.bind(group);
+        group.raiseClusterVersion = (...args) =>
+          failures-- > 0 ? Promise.reject(new RaftError(code, 'not yet', { outcome: 'not_applied' })) : raise(...args);
+      }
+      const { out } = await cluster.ctl(['cluster-version', 'raise', '--yes']);
+      expect(out).to.equal('every group has at least version 11; groups raised now: 3');
+      expect(failures).to.be.below(0);
+    });
 
   it('raises nodes of 0.4.0 to the version that they support', async () => {
     const options = { groups: GROUPS, build: { min: 1, max: 10, floor: 1 }, initialVersion: 1 };
