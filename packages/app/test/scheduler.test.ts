@@ -59,7 +59,6 @@ class Leaders {
       clock: this.#clock,
       log: () => undefined,
       workers: this.workers,
-      term: 1,
       signal,
       isDraining: () => false,
     });

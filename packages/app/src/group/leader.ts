@@ -19,7 +19,6 @@ export interface Leader {
   readonly host: AppHost;
   readonly clock: AppClock;
   readonly log: (line: string) => void;
-  readonly term: number;
   /** Fires when the term ends on this node. */
   readonly signal: AbortSignal;
   /** Whether a handover waits for the running handlers, so that no other may start. */

@@ -334,7 +334,7 @@ export class Replica {
     this.modes.calls.attach(host);
     this.modes.changes.attach(host);
     host.onLeadership((term, signal) =>
-      this.#lead({ machine, entries, host, clock: this.#clock, log, term, signal, isDraining }),
+      this.#lead({ machine, entries, host, clock: this.#clock, log, signal, isDraining }, term),
     );
   }
 
@@ -370,7 +370,7 @@ export class Replica {
     }
   }
 
-  #lead(leader: Leader): void {
+  #lead(leader: Leader, term: number): void {
     const { workers, serves, log } = this.#options;
     // Each entry that waits for a retry listens to it.
     setMaxListeners(0, leader.signal);
@@ -385,7 +385,7 @@ export class Replica {
       // The work may register more work.
       for (let work = workers.leads[started]; work !== undefined; work = workers.leads[started]) {
         started++;
-        void runLead(leader, leader.term, work, this.machine.runner.bugs);
+        void runLead(leader, term, work, this.machine.runner.bugs);
       }
     };
     workers.listeners.add(startNewWork);
