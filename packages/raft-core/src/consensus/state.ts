@@ -279,6 +279,8 @@ export class ConsensusState {
   votes = VOTES.empty;
   /** @internal The bootstrap record that this candidate appends if it wins, if its log has none. */
   proposedRecord: Configuration | undefined;
+  /** @internal The highest `PreVoteReply.clusterVersion` so far. */
+  versionOfPeers = 0;
   /** The self-vote counts once this write is durable (rule 1, 2). */
   ownVoteAfter: number | undefined;
 

@@ -49,6 +49,8 @@ export interface PreVoteReply {
   readonly granted: boolean;
   /** The seat of the sender's own store. Sent to requesters without a seat. */
   readonly standing?: Seat;
+  /** The version of the sender's cluster, if its host knows one and the group has not begun. */
+  readonly clusterVersion?: number;
 }
 
 /** Raft §5.2. `transfer` marks an election requested by the leader, which bypasses stickiness (thesis §3.10). */

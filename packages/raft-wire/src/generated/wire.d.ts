@@ -1539,6 +1539,9 @@ export namespace lol {
             /** The sender's own seat, according to its log. For candidates without a seat. */
             standing: lol.v1.Seat;
 
+            /** The version of the sender's cluster, if its host knows one and the group has not begun. The group inherits it. */
+            clusterVersion: number;
+
             /**
              * Encodes the specified PreVoteReply message. Does not implicitly {@link lol.v1.PreVoteReply.verify|verify} messages.
              * @param message PreVoteReply message or plain object to encode
@@ -1571,6 +1574,9 @@ export namespace lol {
 
                 /** The sender's own seat, according to its log. For candidates without a seat. */
                 standing?: (lol.v1.Seat|null);
+
+                /** The version of the sender's cluster, if its host knows one and the group has not begun. The group inherits it. */
+                clusterVersion?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -665,6 +665,7 @@ class lol_v1_PreVoteReply {
     this.term = 0;
     this.granted = false;
     this.standing = 0;
+    this.clusterVersion = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -673,6 +674,7 @@ class lol_v1_PreVoteReply {
     if ((v = m.term) != null && v !== 0) w.uint32(8).uint64(v);
     if ((v = m.granted) != null && v !== false) w.uint32(16).bool(v);
     if ((v = m.standing) != null && v !== 0) w.uint32(168).int32(v);
+    if ((v = m.clusterVersion) != null && v !== 0) w.uint32(176).uint32(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -684,6 +686,7 @@ class lol_v1_PreVoteReply {
         case 8: m.term = r.uint64(); break;
         case 16: m.granted = r.bool(); break;
         case 168: m.standing = r.int32(); break;
+        case 176: m.clusterVersion = r.uint32(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -19,6 +19,7 @@ import { awaitsRestoredState } from './first-entries.js';
 import { isImpostor, ownSeat, peerSeat } from '../identity/seats.js';
 import { isVoter, tally } from '../quorum.js';
 import { comesFirst, isLeaderless, scheduleStartupElection, recordLeaderlessPeer } from './restart.js';
+import { versionForCandidate } from '../membership/raise.js';
 import { VOTES, type ConsensusState } from '../state.js';
 
 /** Handles contact from the leader of this term. A quiescent follower of that leader stays quiescent. */
@@ -244,7 +245,8 @@ export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequ
   const granted = m.term > s.term && isEligible(s, m) && !isSticky(s, from) && isUpToDate(s, m.lastTerm, m.lastIndex);
   // Older builds close the connection at a refusal in term 0.
   if (!granted && s.term === 0) return;
-  s.send(from, { type: 'preVoteReply', term: granted ? m.term : s.term, granted, ...standingFor(s, m) });
+  const term = granted ? m.term : s.term;
+  s.send(from, { type: 'preVoteReply', term, granted, ...standingFor(s, m), ...versionForCandidate(s) });
   if (granted) yieldToRival(s, from, m);
   else campaignInstead(s, from, m);
 }
@@ -274,6 +276,7 @@ function campaignInstead(s: ConsensusState, from: NodeId, m: PreVoteRequest): vo
 }
 
 export function onPreVoteReply(s: ConsensusState, from: NodeId, m: PreVoteReply): void {
+  s.versionOfPeers = Math.max(s.versionOfPeers, m.clusterVersion ?? 0);
   if (s.role !== 'preCandidate') return;
   // A grant echoes the requested term. Ignore grants for earlier requests.
   if (m.granted && m.term !== s.term + 1) return;

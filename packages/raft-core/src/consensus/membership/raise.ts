@@ -2,11 +2,13 @@
 //
 // 1. A leader raises a group below the floor with its first entry, so no command of this build is logged below it.
 //    Transports refuse a peer whose build lacks the floor.
-// 2. The first leader of a new or restored cluster begins it at the highest version that all its members support.
-// 3. Any other new group, and a recovered one, gets the version of its cluster.
+// 2. A new or recovered group gets the version of its cluster. Its leader knows that from its host, or from the
+//    pre-votes of the other initial members.
+// 3. If none of them knows a cluster, the group begins one, at the highest version that all its members support.
 // 4. A version is never lowered, and never exceeds a member's build that the leader knows.
 import type { Configuration } from '../../model/configuration.js';
 import { floorOf } from '../../model/versions.js';
+import { hasEntries } from '../identity/bootstrap.js';
 import type { ConsensusState } from '../state.js';
 
 /**
@@ -21,13 +23,25 @@ export function raised(configuration: Configuration, build: ConsensusState['buil
 
 /** The version for a group that begins (rules 2 to 4). A new cluster knows nothing of its absent members. */
 export function initialVersion(s: Readonly<ConsensusState>): number {
-  return s.identity.clusterVersion?.() === 'new' ? sharedVersion(s, 0) : inheritedVersion(s);
+  const isNew = s.identity.clusterVersion?.() === 'new' && s.versionOfPeers === 0;
+  return isNew ? sharedVersion(s, 0) : inheritedVersion(s);
 }
 
-/** The version of the group's cluster (rules 3 and 4). Absent members supported it when the cluster got it. */
+/** The version of the group's cluster (rules 2 and 4). Absent members supported it when the cluster got it. */
 export function inheritedVersion(s: Readonly<ConsensusState>): number {
+  const version = Math.max(versionOfHost(s), s.versionOfPeers);
+  return Math.min(version, sharedVersion(s, Infinity));
+}
+
+/** What a pre-vote reply says of the cluster, while the group has not begun (rule 2). */
+export function versionForCandidate(s: Readonly<ConsensusState>): { readonly clusterVersion?: number } {
+  const clusterVersion = hasEntries(s) || s.configurations.current.index > 0 ? 0 : versionOfHost(s);
+  return clusterVersion === 0 ? {} : { clusterVersion };
+}
+
+function versionOfHost(s: Readonly<ConsensusState>): number {
   const version = s.identity.clusterVersion?.();
-  return typeof version === 'number' ? Math.min(version, sharedVersion(s, Infinity)) : 0;
+  return typeof version === 'number' ? version : 0;
 }
 
 /** @param ofAbsent The highest version of a member whose build is not known. */

@@ -1,5 +1,5 @@
 import { isPending } from '../../consensus/identity/auto-bootstrap.js';
-import { BLANK_CONFIGURATION, isBlank } from '../../model/configuration.js';
+import { BLANK_CONFIGURATION } from '../../model/configuration.js';
 import {
   AbortedError,
   ClosedError,
@@ -21,7 +21,6 @@ import type { PeerIdentity } from '../../ports/transport.js';
 import { StoredChecks } from '../comparison/check-entry.js';
 import type { DiskWriter } from '../disk/disk-writer.js';
 import { bootstrapConfiguration, isBootstrapRecord } from '../bootstrap/bootstrap.js';
-import { classifyStore } from '../bootstrap/store-class.js';
 import { RaftGroup } from '../group/group.js';
 import { GroupDriver } from '../group/group-driver.js';
 import {
@@ -34,6 +33,7 @@ import {
 import type { CheckedHostOptions } from './checked-options.js';
 import type { GroupOptions, NewGroupOptions } from './host-options.js';
 import type { ConnectedPeer, HostServices } from './host-services.js';
+import { KnownVersion } from './known-version.js';
 import { MissingGroups } from './missing-groups.js';
 import { recoverConsensus } from '../disk/recovery.js';
 import type { ReplicaStorage } from '../disk/replica-storage.js';
@@ -128,10 +128,7 @@ export class HostGroups {
   readonly #bootstrapWriter: BootstrapWriter;
   /** The initial members of the groups in the host's options, if they bootstrap automatically. */
   readonly #initialMembers: readonly NodeId[] | undefined;
-  /** False once the store, a caller or a group that no longer runs has shown that the cluster exists. */
-  #mayBeginCluster: boolean;
-  /** See `NewGroupOptions.clusterVersion`. */
-  readonly #statedVersions = new Map<GroupId, number>();
+  readonly #version: KnownVersion;
   readonly #removalDates = new RemovalDates(() => dateOf(this.#deps.options.clock));
   #listenUntil = 0;
   #isClosed = false;
@@ -150,8 +147,10 @@ export class HostGroups {
     const { initial, members } = deps.options;
     this.#initialMembers =
       initial === 'new' && !isBootstrapRecord(members) ? members.map(({ id }) => nodeId(id)) : undefined;
-    const { kind, hasBootstrapped, hasJoinedShards } = classifyStore(stored);
-    this.#mayBeginCluster = initial === 'new' && kind !== 'vacated' && !hasBootstrapped && !hasJoinedShards;
+    this.#version = new KnownVersion(
+      { options: deps.options, drivers: this.drivers, floor: floorOf(deps.build) },
+      stored,
+    );
     this.#bootstrapWriter = new BootstrapWriter({ clock: deps.options.clock, storage: deps.storage }, deps.disk);
     this.#missing = new MissingGroups(deps.services.events, (group) => this.#stateOf(group));
   }
@@ -177,12 +176,10 @@ export class HostGroups {
       if (stored.has(id)) continue;
       // A store that has other groups but not this one has lost it, including its votes. Only a fresh store may join.
       if (options.initial === 'existing' && known.length > 0) throw new GroupNotFoundError(id);
-      // The version that `init` has chosen is stored, so that it outlasts a crash before the first election.
-      const version = options.cluster.initialVersion ?? floorOf(this.#deps.build);
       const configuration =
         options.initial === 'existing'
           ? BLANK_CONFIGURATION
-          : bootstrapConfiguration(options.members, group.settings, version);
+          : bootstrapConfiguration(options.members, group.settings, this.#version.toStore());
       created.push(await prepareNewGroup(this.#ownerOf(id), configuration, group, options));
     }
     if (created.length > 0) await this.#deps.storage.write(created.map(({ write }) => write));
@@ -290,11 +287,7 @@ export class HostGroups {
     return this.#serialize(id, async () => {
       const { options } = this.#deps;
       const group = options.checkGroup(id, groupOptions);
-      const { clusterVersion: stated = 0 } = groupOptions;
-      if (stated > 0) this.#mayBeginCluster = false;
-      // The version that `init` has chosen is stored, as in `load`.
-      const chosen = this.#isClusterNew() ? options.cluster.initialVersion : stated;
-      const version = Math.max(floorOf(this.#deps.build), chosen ?? 0);
+      const version = this.#version.toStore(groupOptions.clusterVersion);
       const configuration = initialConfigurationOf(id, groupOptions, options, group.settings, version);
       const replica = replicaOf(id, groupOptions, options.id);
       const former = this.#deps.storage.numberOf(id);
@@ -315,7 +308,7 @@ export class HostGroups {
         this.#deps.storage.setNumber(id, former);
         throw error;
       }
-      if (stated > 0) this.#statedVersions.set(id, stated);
+      this.#version.keep(groupOptions.clusterVersion);
       this.#removed.delete(id);
       this.#stopped.set(id, stored);
       return this.#run(id, group, call);
@@ -416,7 +409,6 @@ export class HostGroups {
     const node = replicaId(this.#identity.node, replica);
     const initialMembers = replica === 0 && this.#deps.options.groups.has(id) ? this.#initialMembers : undefined;
     const commandAfterRestore = options.app.commandAfterRestore?.bind(options.app);
-    const stated = this.#statedVersions.get(id);
     const checks = new StoredChecks();
     const consensus = await recoverConsensus(
       storage,
@@ -428,7 +420,7 @@ export class HostGroups {
         build,
         precedence: precedenceOf(id),
         initialMembers,
-        clusterVersion: stated === undefined ? this.#clusterVersion : () => stated,
+        clusterVersion: this.#version.get,
         commandAfterRestore,
         restoreNeedsState: options.app.previewLog !== undefined,
         date: this.#removalDates.of,
@@ -448,28 +440,6 @@ export class HostGroups {
     );
     this.#throwIfCancelled(call);
     return new GroupDriver(id, this.#deps.services, options, consensus, checks);
-  }
-
-  /** See `Identity.clusterVersion`. The first group that has had a leader stands for the cluster, as `main` does. */
-  readonly #clusterVersion = (): number | 'new' => {
-    for (const { consensus } of this.drivers.values()) {
-      const { index, configuration } = consensus.state.configurations.current;
-      if (index > 0) return configuration.clusterVersion;
-    }
-    return this.#isClusterNew() ? (this.#deps.options.cluster.initialVersion ?? 'new') : 0;
-  };
-
-  /** Whether this host is an initial member, and has seen no sign that its cluster has begun. */
-  #isClusterNew(): boolean {
-    if (!this.#mayBeginCluster) return false;
-    for (const driver of this.drivers.values()) if (this.#provesCluster(driver)) return false;
-    return true;
-  }
-
-  /** An initial group is blank only if its bootstrap record names a directory that this host has lost. */
-  #provesCluster({ id, consensus }: GroupDriver): boolean {
-    const { configurations, configuration, late } = consensus.state;
-    return configurations.current.index > 0 || late || (isBlank(configuration) && this.#deps.options.groups.has(id));
   }
 
   #add(driver: GroupDriver): RaftGroup {
@@ -513,7 +483,7 @@ export class HostGroups {
     this.#deps.services.contactsChanged(id, []);
     if (driver.applier.busy) this.#abandoned.add(driver.applier.app);
     this.#deps.services.turns.delete(driver);
-    if (this.#provesCluster(driver)) this.#mayBeginCluster = false;
+    this.#version.keep();
     this.drivers.delete(id);
     this.running.delete(id);
     this.#stopped.set(id, undefined);
@@ -538,7 +508,6 @@ export class HostGroups {
     this.#throwIfCancelled(call);
     await this.#deps.disk.exclusively(() => storage.removeGroup(id));
     this.#removing.delete(id);
-    this.#statedVersions.delete(id);
     this.#removed.add(id);
     this.#deps.services.events.emit('groupChanged', { group: id, change: 'removed' });
   }

@@ -196,6 +196,16 @@ describe('rule 20: the cluster version', () => {
       expect(await versionOf('x')).to.equal(10);
     });
 
+    for (const version of [10, 11])
+      it(`is ${version} if an empty host leads it, which has not met its cluster of that version`, async () => {
+        await upgraded();
+        if (version === 11) await raise();
+        await cluster.join('d', { groups: {}, initial: 'new', members: membersOf([...IDS, 'd']) });
+        await create('w', ['d', 'a']);
+        expect(await versionOf('w')).to.equal(version);
+        expect(cluster.host('d').group('w').isLeader, 'the empty host leads').to.equal(true);
+      });
+
     it('is 10 on a host whose bootstrap record names its lost directory', async () => {
       cluster = new Hosts(IDS);
       await cluster.start('a', {

@@ -43,6 +43,13 @@ export const FLOOR: readonly Mutant[] = [
     'sharedVersion(s, Infinity)',
   ),
   core(
+    'an-empty-leader-ignores-the-cluster-of-its-peers',
+    'rule 20',
+    'membership/raise',
+    ' && s.versionOfPeers === 0',
+    '',
+  ),
+  core(
     'an-absent-member-keeps-a-new-group-low',
     'rule 20',
     'membership/raise',
@@ -63,14 +70,8 @@ export const FLOOR: readonly Mutant[] = [
     's.build, inheritedVersion(s))',
     's.build)',
   ),
-  node('a-used-host-begins-a-new-cluster', 'rule 20', 'host/host-groups', ' && !hasBootstrapped', ''),
-  node(
-    'a-host-forgets-its-cluster-with-its-groups',
-    'rule 20',
-    'host/host-groups',
-    'if (this.#provesCluster(driver)) this.#mayBeginCluster = false;',
-    '',
-  ),
+  node('a-used-host-begins-a-new-cluster', 'rule 20', 'host/known-version', ' || hasBootstrapped', ''),
+  node('a-host-forgets-its-cluster-with-its-groups', 'rule 20', 'host/host-groups', 'this.#version.keep();', ''),
   node(
     'init-ignores-the-limit-of-the-version',
     'rule 20',
