@@ -1,4 +1,5 @@
-import { CLUSTER_VERSION, nodeId } from '@lolraft/raft-core';
+import { encodeCommand } from '@lolraft/kvs-client/internal';
+import { ChangeInProgressError, CLUSTER_VERSION, nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Cluster, type Node } from './support/cluster.js';
@@ -32,5 +33,26 @@ describe('leases and the cluster version', function () {
     await cluster.done(client.leases.grant(30_000));
     expect(versionOf(cluster.node(upgraded))).to.equal(CLUSTER_VERSION);
     await cluster.until(() => old.app.store.leases.checkpoints.size === 1, 'the lease has a checkpoint', 30_000);
+  });
+
+  it('a follower repeats the first grant while a leader of 0.4.0 raises the version for it', async () => {
+    await using cluster = await Cluster.start(3, { build: { min: 1, max: 1 }, forward: true });
+    await cluster.stopAll();
+    await cluster.start(cluster.ids, LIKE_0_4_0);
+    const old = await cluster.leader();
+    const [upgraded = ''] = cluster.others(old).map(({ id }) => id);
+    await cluster.restart(upgraded);
+    let raise: Promise<unknown> | undefined;
+    old.app.validate = () => {
+      if (versionOf(old) >= 2) return;
+      raise ??= Promise.resolve().then(() => old.host.group('main').raiseClusterVersion(2));
+      throw new ChangeInProgressError('the cluster version is being raised');
+    };
+    const group = cluster.node(upgraded).host.group('main');
+    expect(await cluster.done(group.waitForLeader())).to.equal(old.id);
+
+    await cluster.done(group.write(encodeCommand({ type: 'leaseGrant', id: 7, ttl: 60_000 }), { timeout: 10_000 }));
+    await cluster.done(Promise.resolve(raise));
+    expect([versionOf(old), old.app.store.leases.size]).to.deep.equal([2, 1]);
   });
 });

@@ -1,3 +1,4 @@
+import { CLUSTER_VERSION, RaftError } from '@lolraft/raft-core';
 import type { ShardMap } from '../directory/shard-map.js';
 import {
   type CopiedPiece,
@@ -30,9 +31,17 @@ export class GroupOrders {
   /** Resolves once the group has applied the order. @throws {RaftError} A retry is safe: see `Order`. */
   async give(group: string, order: Order, bytes?: Uint8Array): Promise<MoveStatus> {
     const payload = encodeOrder(order, bytes);
-    const { value } = await this.#groups.call(group, this.#map, (client) =>
-      client.write(payload, { idempotent: true }),
-    );
+    const { value } = await this.#groups.call(group, this.#map, async (client) => {
+      const write = () => client.write(payload, { idempotent: true });
+      try {
+        return await write();
+      } catch (error) {
+        if (!(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION') throw error;
+        // A leader of the release before stays below the floor until it is asked, and the keys may be unserved by now.
+        await client.raiseClusterVersion(CLUSTER_VERSION);
+        return write();
+      }
+    });
     return decodeShardResponse<MoveStatus>(value).value;
   }
 

@@ -1,4 +1,4 @@
-import { EntryTooLargeError } from '@lolraft/raft-core';
+import { CLUSTER_VERSION, EntryTooLargeError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { copyPiece } from '../../src/client/copy-piece.js';
@@ -6,7 +6,7 @@ import { RangeOwnership, type Order, ShardApp } from '../../src/index.js';
 import { ALL_KEYS } from '../../src/keys/key-range.js';
 import { encodeOrder } from '../../src/group/orders.js';
 import type { GroupOrders } from '../../src/client/group-orders.js';
-import { Hosts } from '../support/hosts.js';
+import { Hosts, RELEASED } from '../support/hosts.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
 
 const move = 7;
@@ -131,5 +131,16 @@ describe('a piece of a move', function () {
     await hosts.put('z', value);
     await hosts.split('m', ['h1']);
     expect((await hosts.get('z')) === value).to.equal(true);
+  });
+
+  it('brings a large key to a group that a host of 0.4.0 leads at cluster version 1', async () => {
+    await using hosts = new Hosts(['h1'], { build: RELEASED, maxEntryBytes: 10_000 });
+    await hosts.start(['h1']);
+    const value = 'v'.repeat(10_000 - 64);
+    await hosts.put('z', value);
+    const shard = await hosts.split('m', ['h1']);
+    expect((await hosts.get('z')) === value).to.equal(true);
+    const versions = ['main', shard].map((group) => hosts.replica('h1', group)?.configuration.clusterVersion);
+    expect(versions).to.deep.equal([1, CLUSTER_VERSION]);
   });
 });

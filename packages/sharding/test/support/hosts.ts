@@ -19,17 +19,19 @@ import {
   type ShardMap,
 } from '../../src/index.js';
 import { directoryCodec } from '../../src/directory/directory-app.js';
+import { decodeOrder } from '../../src/group/orders.js';
 import { type MapResponse, mapApp, mapCodec } from './map-app.js';
 
 /** Hosts with this build act like those of 0.4.0 in a service at cluster version 1, whose map has no stores or id. */
 export const RELEASED = { min: 1, max: 10, floor: 1 };
 
-/** Makes the leader of the directory refuse later changes of the map. */
-function withVersionCheck(options: GroupOptions): GroupOptions {
+/** Makes a leader refuse later changes of the map, and fragments of large keys. */
+function withVersionCheck(group: string, options: GroupOptions): GroupOptions {
   const validate = options.app.validate?.bind(options.app);
   options.app.validate = (payload, info) => {
-    const { type } = directoryCodec.command.decode(payload);
-    if (type === 'withStores' || type === 'identify') requireClusterVersion(5, info.clusterVersion, type);
+    const type = group === 'directory' ? directoryCodec.command.decode(payload).type : decodeOrder(payload)?.order.type;
+    if (type === 'withStores' || type === 'identify' || type === 'fragment')
+      requireClusterVersion(5, info.clusterVersion, type);
     validate?.(payload, info);
   };
   return options;
@@ -108,8 +110,7 @@ export class Hosts extends MemoryCluster<Node, StartOptions> {
     const { storedGroups } = runtime;
     if (build === RELEASED)
       Object.assign(runtime, {
-        storedGroups: (group: string) =>
-          group === 'directory' ? withVersionCheck(storedGroups(group)) : storedGroups(group),
+        storedGroups: (group: string) => withVersionCheck(group, storedGroups(group)),
       });
     Object.assign(transport, { capabilities: { ...transport.capabilities, redialTime } });
     const host = await RaftHost.start(

@@ -23,11 +23,13 @@ import {
 } from '../../model/errors.js';
 import type { GroupId } from '../../model/ids.js';
 import type { SessionOperation } from '../../model/service.js';
+import { floorOf } from '../../model/versions.js';
 import type { RaftApp } from '../../ports/app.js';
 import type { CallContext } from '../../ports/transport.js';
 import { sessionIdAt } from '../../sessions/session-id.js';
 import { sessionPayload } from '../../sessions/session-payload.js';
 import type { Applied } from '../../sessions/session-table.js';
+import { retryDuringChanges } from './add-replica.js';
 import type { Applier } from './applier.js';
 import { ApplyWaiters } from './apply-waiters.js';
 import { bounded, errorBeforeStart } from '../calls/bounded-call.js';
@@ -151,7 +153,13 @@ export class GroupWrites {
       const command = copyForCall(payload);
       const request = { type: 'write', group, session, sequence, window, payload: command, acknowledge } as const;
       const waits = acknowledge === 'apply' && host.forwarder?.readYourWrites === true;
-      relayResult(forward(request, options), waits ? this.#afterLocalApply(caller, options, origin) : caller);
+      // Below the floor, the leader has the release before. Its app may raise the version for this command, and refuses
+      // it until then. A remote caller retries by itself.
+      const mayRaise = origin === undefined && this.#clusterVersion < floorOf(this.#deps.consensus.state.build);
+      const result = mayRaise
+        ? retryDuringChanges(host.clock, options, (remaining) => forward(request, remaining))
+        : forward(request, options);
+      relayResult(result, waits ? this.#afterLocalApply(caller, options, origin) : caller);
       return undefined;
     }
     const refused = this.#refuseHere(payload);
