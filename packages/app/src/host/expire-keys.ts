@@ -13,10 +13,10 @@ interface Replica {
 }
 
 /** See `RaftApp.prepareErasure`. Otherwise only commands delete expired idempotency keys, a few at a time. */
-export async function expireKeys(replica: Replica, signal: AbortSignal): Promise<boolean> {
+export async function expireKeys(replica: Replica, signal: AbortSignal): Promise<void> {
   const { machine, entries, host } = replica;
   const firstExpiry = (): number => machine.tasks.results.oldest?.expires ?? Infinity;
-  if (firstExpiry() === Infinity) return true;
+  if (firstExpiry() === Infinity) return;
   let time: number | undefined;
   do {
     signal.throwIfAborted();
@@ -27,5 +27,4 @@ export async function expireKeys(replica: Replica, signal: AbortSignal): Promise
     // The first entry has advanced the clock. Keys that expire later must not prolong the loop.
     time ??= keyTime(machine.meta);
   } while (firstExpiry() <= time);
-  return true;
 }

@@ -212,11 +212,8 @@ export interface RaftApp {
   /** @internal See `NodeStatus.appVersions`. Must not throw. */
   versionsInUse?(): AppVersions | undefined;
 
-  /**
-   * @internal Called at the leader before an erasure: deletes expired data that later commands would delete.
-   * @returns false if some stays, because the cluster version is too low.
-   */
-  prepareErasure?(signal: AbortSignal): Promise<boolean>;
+  /** @internal Called at the leader before an erasure: deletes expired data that later commands would delete. */
+  prepareErasure?(signal: AbortSignal): Promise<void>;
 
   /** Services that a `RaftNode` mounts beside those of its options. */
   readonly servicesToMount?: readonly MountedService[];

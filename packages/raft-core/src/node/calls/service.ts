@@ -142,7 +142,8 @@ export class Service {
     // A host whose replicas have all left still has their entries.
     const erasure = step === 'host' ? undefined : new Erasure(this.#group(id), this.#driver(id), signal);
     try {
-      const inGroup = step === 'leader' ? erasure?.prepare() : erasure?.eraseReplica();
+      // All steps share one response. Only a leader of 0.4.0 or before sends false for its step.
+      const inGroup = step === 'leader' ? erasure?.prepare().then(() => true) : erasure?.eraseReplica();
       const erased = await (inGroup ?? this.#eraseStorage());
       return { type: 'takeSnapshot', index: 0, size: 0, erased };
     } catch (cause) {

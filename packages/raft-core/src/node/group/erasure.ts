@@ -30,18 +30,16 @@ export class Erasure {
   /**
    * At the leader: waits until the replicated state has no more copies of deleted data. A cached response is never
    * dropped early, because a retry may still need it. Its client acknowledges it, or its session expires.
-   * @returns as `RaftApp.prepareErasure`.
    */
-  async prepare(): Promise<boolean> {
+  async prepare(): Promise<void> {
     const { app, applier } = this.#driver;
     const index = await this.#catchUp();
-    const isComplete = await app.prepareErasure?.(this.#signal);
+    await app.prepareErasure?.(this.#signal);
     const timeout = 2 * applier.sessions.settings.sessionTtl + LEADER_TIMEOUT;
     await this.#until('a client has not acknowledged an earlier response', timeout, async () => {
       await this.#group.session('close', UNUSED_SESSION, { signal: this.#signal, timeout: CATCH_UP_TIMEOUT });
       return this.#read(() => !hasResponseUpTo(applier.sessions.freeze(), index));
     });
-    return isComplete ?? true;
   }
 
   /**
