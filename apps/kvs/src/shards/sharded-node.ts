@@ -1,5 +1,4 @@
 import { tmpdir } from 'node:os';
-import { readTokenFile } from '@lolraft/cli';
 import { AnyClientTransport } from '@lolraft/cli/internal';
 import { KvsClient, leaseRoutingKey, REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import type { Composition, Settings } from '@lolraft/cli/serve';
@@ -54,7 +53,6 @@ export interface ShardedSettings
   /** Replicas per shard of a new store. Default: three, or the voter count of a converted store if that is higher. */
   readonly replicas?: number | undefined;
   readonly zone?: string | undefined;
-  readonly shardTokenFile?: string | undefined;
   /** Whether the HTTP server of the node serves keys too. */
   readonly httpApi?: boolean | undefined;
   /** Maximum age of a shard's history, in milliseconds. Undefined: only its size is limited. */
@@ -122,7 +120,6 @@ export function composeSharded(
     shards,
     replicas,
     zone,
-    shardTokenFile,
     httpApi,
     historyTime,
     initial,
@@ -265,7 +262,7 @@ export function composeSharded(
     },
     async attach(host, http, security) {
       warnings.logTo((text) => security.warn(text));
-      const credential = shardTokenFile === undefined ? undefined : readTokenFile(shardTokenFile);
+      const { credential } = security;
       if (credential === undefined && security.hasPolicy() && !identifiesMembers(security.tls))
         throw new InvalidArgumentError(
           'nodes move keys, so accessFile with shards needs TLS, or a token of the role admin in shardTokenFile',

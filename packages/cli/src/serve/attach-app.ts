@@ -23,6 +23,7 @@ interface AttachDeps {
   readonly ports: readonly ServedPort[];
   readonly appPorts: AppPorts | undefined;
   readonly security: NodeSecurity;
+  readonly credential: string | undefined;
   readonly monitoring: Monitoring;
   readonly log: Logger;
 }
@@ -32,7 +33,7 @@ interface AttachDeps {
  * @returns The function that undoes that.
  */
 export async function attachApp(app: Composition, host: RaftHost, deps: AttachDeps): Promise<() => Promise<void>> {
-  const { settings, ports, appPorts, security, monitoring, log } = deps;
+  const { settings, ports, appPorts, security, credential, monitoring, log } = deps;
   const http = appPorts?.httpApi === 'off' ? undefined : monitoring.http;
   const servesApi = ports.some(({ kind }) => kind === 'httpApi');
   if (http !== undefined && !servesApi) log.info(NO_API);
@@ -74,7 +75,8 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
     hasPolicy,
     authorize: authorizerOf('app'),
     checkRevocation,
-    checkOwnCalls: (credential) => security.checkOwnCalls(credential),
+    credential,
+    checkOwnCalls: (token) => security.checkOwnCalls(token),
     tls: security.tls,
     onTls: (renew) => security.onTls(renew),
     warn: (text) => log.warn(text),

@@ -102,6 +102,8 @@ export interface AppSecurity {
    * @throws {UnauthenticatedError} if the certificate is that of a node which has been removed since.
    */
   readonly checkRevocation?: (certificate: HttpCaller['certificate']) => void;
+  /** @internal The result of `NodeApp.credential`. */
+  readonly credential?: string | undefined;
   /** @internal Makes the node report if this token, with which the app calls the cluster, is not valid. */
   readonly checkOwnCalls?: (credential: string | undefined) => void;
   /** @internal The same for the app's own port, if that has the certificate of `NodeApp.portFiles`. */

@@ -126,7 +126,8 @@ export async function serve<Own extends object>(
       return {
         app: own,
         host: { transport, ...hostOptions(settings, own, clients) },
-        attach: (started) => attachApp(own, started, { ...opened, settings, ports, appPorts, security, log }),
+        attach: (started) =>
+          attachApp(own, started, { ...opened, settings, ports, appPorts, security, credential, log }),
       };
     },
     drainDelay,
