@@ -1,5 +1,6 @@
 import { until } from '@lolraft/tool-process-kit';
-import { RaftError } from '@lolraft/raft-core';
+import { nodeIds } from '@lolraft/tool-cluster-kit';
+import { RaftError, systemClock } from '@lolraft/raft-core';
 import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
@@ -58,6 +59,7 @@ describe('raftctl cluster-version on nodes with several groups', () => {
     await cluster.json(['cluster-version', 'raise', '--yes', '--group', 'anna']);
     expect(await cluster.json(['cluster-version', '--group', 'anna'])).to.include({ clusterVersion: 11 });
     expect((await cluster.ctl(['cluster-version'])).out).to.match(/has version 10, and up to 11 in .*anna/);
+    expect((await cluster.ctl(['status'])).err).to.include('some groups have cluster version 11, and others only 10');
     expect((await cluster.ctl(['cluster-version', 'raise', '12'])).err).to.include('a cluster version above 11');
 
     await cluster.stop('n2');
@@ -91,6 +93,14 @@ describe('raftctl cluster-version on nodes with several groups', () => {
       expect(out).to.equal('every group has at least version 11; groups raised now: 3');
       expect(failures).to.be.below(0);
     });
+
+  it('says that a cluster has not begun', async () => {
+    await using cluster = new TestCluster({ name: 'new', ids: nodeIds(3), clock: systemClock() });
+    await cluster.startNode('n1');
+    cluster.pointTo('n1');
+    expect((await cluster.ctl(['cluster-version'])).out).to.include('the cluster has not begun');
+    expect(await cluster.json(['cluster-version'])).not.to.have.property('clusterVersion');
+  });
 
   it('raises nodes of 0.4.0 to the version that they support', async () => {
     const options = { groups: GROUPS, build: { min: 1, max: 10, floor: 1 }, initialVersion: 1 };

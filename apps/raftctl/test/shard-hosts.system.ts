@@ -13,6 +13,16 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardService, stock } from './support/shard-service.js';
 
+/** Drops the versions from the reports of hosts, as 0.4.0 sends them. */
+function withoutVersions<T extends object>(response: T): T {
+  const entries = Object.entries(response).map(([key, value]: [string, unknown]) =>
+    value instanceof Uint8Array && Buffer.from(value).includes('"versions":')
+      ? [key, Buffer.from(Buffer.from(value).toString().replaceAll('"versions":', '"ignored":'))]
+      : [key, value],
+  );
+  return Object.fromEntries(entries) as T;
+}
+
 describe('raftctl with the hosts of a sharded service', function () {
   this.timeout(120_000);
 
@@ -196,6 +206,44 @@ describe('raftctl with the hosts of a sharded service', function () {
     await service.succeeds('cluster-version', 'raise', '--yes');
     await until(() => versions().every((version) => version === BUILD_VERSIONS.max), 'all groups are raised');
     expect(await service.succeeds('cluster-version', 'raise')).to.include('raised now: 0');
+  });
+
+  it('raises no group while a host without replicas is down, and warns of a raise of only some groups', async () => {
+    await using service = await started(10);
+    await service.stop('n4');
+    expect(await service.succeeds('cluster-version')).to.match(/^n4 +host +\? +\?$/m);
+    const { code, err } = await service.raftctl(['cluster-version', 'raise', '--yes']);
+    expect(code).to.equal(1);
+    expect(err).to.match(/no group was raised, because host n4.* is not connected.*"raftctl remove n4"/);
+    expect(await service.succeeds('cluster-version')).to.include('has version 10;');
+    await service.succeeds('remove', 'n4');
+    await service.succeeds('cluster-version', 'raise', '--yes', '--group', 'main');
+    expect((await service.raftctl(['status'])).out).to.include('run "raftctl cluster-version raise" again');
+    await service.succeeds('cluster-version', 'raise', '--yes');
+    expect((await service.raftctl(['status'])).out).not.to.include('cluster-version raise');
+  });
+
+  it('raises no group while a host without replicas runs 0.4.0', async () => {
+    await using service = await started(10);
+    expect(await service.succeeds('cluster-version')).to.match(/^n4 +host +\? +1 to 11$/m);
+    const direct = service.transport;
+    service.transport = {
+      async connect(address, options) {
+        const connection = await direct.connect(address, options);
+        const call = connection.call.bind(connection);
+        return Object.assign(connection, {
+          callThen: undefined,
+          call: async (...args: Parameters<typeof call>) => withoutVersions(await call(...args)),
+        });
+      },
+    };
+    await until(async () => /^n4 .* 1 to 10$/m.test(await service.succeeds('cluster-version')), 'n4 is older');
+    const { code, err } = await service.raftctl(['cluster-version', 'raise', '11', '--yes']);
+    expect(code).to.equal(1);
+    expect(err).to.match(/no group was raised, because host n4.* supports only 10: upgrade it/);
+    const held = await service.raftctl(['cluster-version', 'raise', '--yes']);
+    expect(held.err).to.include('held back at version 10 by n4');
+    expect(held.out).to.include('raised now: 0');
   });
 
   it('says how to remove a dead learner that keeps the version from being raised', async () => {

@@ -57,5 +57,5 @@ export * from './recovery/recover-groups.js';
 export { callRecovery, groupRecoveryService } from './recovery/recovery-service.js';
 export * from './diagnosis/remedy.js';
 export { AWAITS_RENEWAL, isRefusedBlank } from './diagnosis/refused-blank.js';
-export { type GatedFix, versionProblems } from './diagnosis/versions.js';
+export { type GatedFix, hasBegun, versionProblems } from './diagnosis/versions.js';
 export { isWaitingError, startingProblem, waitingErrorProblem, waitingNodeId } from './diagnosis/waiting.js';

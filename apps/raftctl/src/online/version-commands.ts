@@ -7,7 +7,7 @@ import { raiseGroups } from './versions/raise-groups.js';
 import { surveyVersions } from './versions/survey-versions.js';
 
 async function show(call: OnlineCall): Promise<number> {
-  const { clusterVersion, higher, highest, members, unknown } = await surveyVersions(call);
+  const { clusterVersion, isNew, higher, highest, members, unknown } = await surveyVersions(call);
   const ahead = Object.keys(higher);
   const upTo = ahead.length === 0 ? '' : `, and up to ${Math.max(...Object.values(higher))} in ${groupsText(ahead)}`;
   call.show(
@@ -21,14 +21,14 @@ async function show(call: OnlineCall): Promise<number> {
           versions === undefined ? '?' : `${versions.min} to ${versions.max}`,
         ]),
       ]),
-      `the cluster has version ${clusterVersion}${upTo}; ` +
+      `the cluster ${isNew ? 'has not begun, so it has no version yet' : `has version ${clusterVersion}${upTo}`}; ` +
         (highest === undefined
           ? 'not every member says what it supports'
-          : highest > clusterVersion
+          : isNew || highest > clusterVersion
             ? `every member supports ${highest}`
             : 'there is none above it that every member supports'),
     ],
-    () => ({ clusterVersion, higher, highest, members }),
+    () => ({ clusterVersion: isNew ? undefined : clusterVersion, higher, highest, members }),
   );
   if (unknown.length > 0) call.terminal.note(`raftctl: warning: the version of ${groupsText(unknown)} is not known`);
   return EXIT.ok;

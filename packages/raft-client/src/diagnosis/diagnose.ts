@@ -24,7 +24,7 @@ import { clockProblems } from './clocks.js';
 import { phaseOf } from './phase.js';
 import { recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
 import { loadingProblem } from './local-problems.js';
-import { type GatedFix, versionProblems } from './versions.js';
+import { type GatedFix, hasBegun, versionProblems } from './versions.js';
 
 export interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
@@ -112,7 +112,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, fix
   );
   const clocks = new Map(members.filter(({ status }) => status !== undefined).map(({ id, clock }) => [id, clock]));
   problems.push(...clockProblems(clocks, problems));
-  if (leader !== undefined) problems.push(...versionProblems(best.clusterVersion, fixes));
+  if (leader !== undefined && hasBegun(best)) problems.push(...versionProblems([best.clusterVersion], fixes));
   return { best, members, leader, problems, quorums: [quorum], backlogs, backup: backupSummary(statuses, problems) };
 }
 

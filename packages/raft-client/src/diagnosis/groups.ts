@@ -11,6 +11,7 @@ import { type Problem, withoutNote } from './problem.js';
 import { type Findings, workingDespite } from './quorum.js';
 import type { GroupRow } from './report.js';
 import { type Survey, survey } from './survey.js';
+import { type GatedFix, hasBegun, versionProblems } from './versions.js';
 
 /** A node of `start` mounts this service if it has the option `groups`. */
 export const GROUPS_SERVICE = { name: 'lol.groups.v1.Groups', method: 'Report' } as const;
@@ -61,19 +62,24 @@ export interface GroupFindings extends Findings {
  * Combines the diagnoses of several groups.
  * @param diagnoses The first is of the group that the continuous backup covers, and that a table of nodes shows.
  * @param stopped Groups that a node stores, but does not run.
+ * @param fixes For tests: see `versionProblems`.
  */
-export function combineGroups(diagnoses: readonly Diagnosis[], stopped: Iterable<string>): GroupFindings {
+export function combineGroups(
+  diagnoses: readonly Diagnosis[],
+  stopped: Iterable<string>,
+  fixes?: readonly GatedFix[],
+): GroupFindings {
   const rows = new Map(diagnoses.flatMap(rowOf).map((row) => [row.group, row]));
   for (const group of stopped)
     if (!rows.has(group)) rows.set(group, { group, state: 'stopped', leader: undefined, members: [] });
   const backup = diagnoses[0]?.backup;
   const uncovered = [...rows.keys()].slice(1).sort(compareNames);
-  // The warning of the group with the lowest cluster version names all fixes that any group lacks.
-  const lowest = Math.min(...diagnoses.map(versionOf));
-  const problemsOf = (diagnosis: Diagnosis): Problem[] =>
-    diagnosis.problems.filter(({ kind }) => kind !== 'clusterVersion' || versionOf(diagnosis) === lowest);
+  // One warning about the versions of all groups replaces those of each.
+  const ofGroups = diagnoses
+    .map(({ problems }) => problems.filter(({ kind }) => kind !== 'clusterVersion'))
+    .flatMap((each, i) => (i === 0 ? each : each.map(withoutNote)));
   return {
-    problems: combineProblems(diagnoses.map(problemsOf).flatMap((each, i) => (i === 0 ? each : each.map(withoutNote)))),
+    problems: [...combineProblems(ofGroups), ...versionProblems(diagnoses.flatMap(versionOf), fixes)],
     quorums: diagnoses
       .flatMap(({ quorums }) => quorums)
       .map((each) => ({ ...each, members: each.members.map((one) => ({ ...one, id: hostOfReplica(one.id) })) })),
@@ -85,8 +91,8 @@ export function combineGroups(diagnoses: readonly Diagnosis[], stopped: Iterable
   };
 }
 
-function versionOf({ best, leader }: Diagnosis): number {
-  return best === undefined || leader === undefined ? Infinity : best.clusterVersion;
+function versionOf({ best, leader }: Diagnosis): number[] {
+  return best !== undefined && leader !== undefined && hasBegun(best) ? [best.clusterVersion] : [];
 }
 
 export function worstFirst(a: GroupRow, b: GroupRow): number {

@@ -13,6 +13,7 @@ import {
   backupSummary,
   clockProblems,
   type GatedFix,
+  hasBegun,
   versionProblems,
 } from '@lolraft/raft-client/internal';
 import type { MembershipStatus } from '@lolraft/raft-core';
@@ -44,7 +45,10 @@ export function findingsOf(
   );
   const inContact = new ServiceView(map, reports, { needsContact: true });
   const quorums = [...new Set([...usedGroups(health), ...targets])].map((group) => quorumOf(inContact, group));
-  const versions = health.groups.flatMap(({ id }) => view.leader(id)?.leadership?.clusterVersion ?? []);
+  const versions = health.groups
+    .flatMap(({ id }) => view.leader(id) ?? [])
+    .filter(hasBegun)
+    .flatMap(({ leadership }) => leadership?.clusterVersion ?? []);
   const problems = [
     ...diagnoseShards(health),
     ...stalled.loads,
@@ -53,7 +57,7 @@ export function findingsOf(
     ...drainProblems(view, health),
     ...stallProblems(stalled.moves),
     ...(unconverted === undefined ? [] : [unconverted]),
-    ...versionProblems(Math.min(...versions), fixes),
+    ...versionProblems(versions, fixes),
   ];
   const hosts = health.hosts.flatMap(({ id }) => view.host(id) ?? []);
   problems.push(...clockProblems(new Map(hosts.map(({ id, clock }) => [id, clock])), problems));

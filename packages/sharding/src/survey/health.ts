@@ -1,3 +1,4 @@
+import type { VersionRange } from '@lolraft/raft-core';
 import { hostOfReplica, type Failure, groundsOf, type FailedCheck } from '@lolraft/raft-core/internal';
 import { type Move, replicasWanted, type ShardMap, type ShardRange, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS, type Key } from '../keys/key-range.js';
@@ -5,12 +6,17 @@ import { KeySet } from '../keys/key-set.js';
 import type { HostQuota, Reports } from './reports.js';
 import { ServiceView } from './service-view.js';
 
+/** The cluster versions of 0.3.0 and 0.4.0, whose hosts report none. */
+const UNREPORTED_VERSIONS: VersionRange = { min: 1, max: 10 };
+
 export interface HostHealth {
   readonly id: string;
   /** A readable reason why the host is down. Undefined if it is up. */
   readonly problem?: string | undefined;
   /** The error of the request for its report. */
   readonly error?: Failure;
+  /** @internal The cluster versions that its build supports. Undefined if it does not respond. */
+  readonly versions?: VersionRange | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
   /** From the host option `problems`. */
@@ -77,6 +83,7 @@ export function healthOf({ map, reports }: ServiceView): ServiceHealth {
     id,
     problem: view.hostProblem(id),
     ...requestError(view.reports[id]),
+    versions: versionsOf(view.reports[id]),
     isDiskFull: view.host(id)?.isDiskFull ?? false,
     quota: view.host(id)?.quota,
     failedChecks: view.host(id)?.failedChecks,
@@ -104,6 +111,10 @@ function requestError(report: Reports[string] | undefined): Pick<HostHealth, 'er
   return report !== undefined && 'failure' in report
     ? { error: { message: report.failure, ...groundsOf(report) } }
     : {};
+}
+
+function versionsOf(report: Reports[string] | undefined): VersionRange | undefined {
+  return report === undefined || 'failure' in report ? undefined : (report.versions ?? UNREPORTED_VERSIONS);
 }
 
 function isExcluded(report: Reports[string] | undefined): boolean {

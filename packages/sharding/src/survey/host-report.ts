@@ -1,5 +1,5 @@
 import type { Clock, RaftHost } from '@lolraft/raft-core';
-import { waitFor } from '@lolraft/raft-core/internal';
+import { BUILD_VERSIONS, waitFor } from '@lolraft/raft-core/internal';
 import { isRefusedBlank } from '@lolraft/raft-client/internal';
 import type { ShardApp } from '../group/shard-app.js';
 import { type HostQuota, type HostReport, type ReplicaReport, replicaReport, type ReplicaProblem } from './reports.js';
@@ -44,6 +44,7 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     id,
     store,
     address,
+    versions: BUILD_VERSIONS,
     problem,
     mapId,
     isExcluded,

@@ -1,5 +1,5 @@
 import { isLoading, unreachedPeers, type Problem } from '@lolraft/raft-client/internal';
-import type { MembershipStatus, NodeStatus } from '@lolraft/raft-core';
+import type { MembershipStatus, NodeStatus, VersionRange } from '@lolraft/raft-core';
 import type { FailedCheck, Grounds, Offset } from '@lolraft/raft-core/internal';
 import type { MoveStatus } from '../group/orders.js';
 
@@ -19,6 +19,8 @@ export interface HostReport {
   readonly store: string;
   /** The address that the process states as its own. */
   readonly address: string;
+  /** The cluster versions that its build supports. Builds before 0.5.0 do not report them. */
+  readonly versions?: VersionRange | undefined;
   /** A readable reason why the host does not follow the map. */
   readonly problem?: string | undefined;
   /** The id of the map that it follows. */

@@ -111,7 +111,8 @@ describe('a fix that waits for a raise', () => {
       return findingsOf(view, healthOf(view), undefined, [{ since: 11, text: 'a fix' }]).problems;
     };
     expect(problemsWith([])).to.deep.equal([]);
-    for (const low of [['main'], ['main', 'directory']])
-      expect(problemsWith(low).map(({ kind, detail }) => [kind, detail])).to.deep.equal([['clusterVersion', 'a fix']]);
+    const warningsWith = (...low: string[]) => problemsWith(low).map(({ kind, detail }) => [kind, detail]);
+    expect(warningsWith('main')).to.deep.equal([['clusterVersion', '1 fix waits: a fix']]);
+    expect(warningsWith(...Object.keys(mapOf(3).groups))).to.deep.equal([['clusterVersion', 'a fix']]);
   });
 });

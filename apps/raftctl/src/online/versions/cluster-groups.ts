@@ -1,6 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { forwarded, hostOfReplica } from '@lolraft/raft-core/internal';
-import { DIRECTORY, ShardClient, type ShardMap } from '@lolraft/sharding';
+import { DIRECTORY, type ServiceHealth, ShardClient } from '@lolraft/sharding';
 import { addressesOf } from '@lolraft/sharding/client/internal';
 import type { OnlineCall } from '../../command.js';
 import { findAllGroups } from '../find-groups.js';
@@ -14,6 +14,8 @@ export interface ClusterGroups extends AsyncDisposable {
   readonly addresses: ReadonlyMap<string, readonly string[]>;
   /** The groups that nodes store, but none runs. */
   readonly stopped: readonly string[];
+  /** The hosts of shards that have none of these members. Each may get a replica of any group. */
+  hostsWithout(members: readonly { readonly id: string }[]): ServiceHealth['hosts'];
   /** The groups that exist now. */
   list(): Promise<readonly string[]>;
   call<T>(group: string, run: (client: RaftClient) => Promise<T>): Promise<T>;
@@ -25,7 +27,7 @@ export interface ClusterGroups extends AsyncDisposable {
 export async function clusterGroups(call: OnlineCall): Promise<ClusterGroups> {
   if (call.namedGroup !== undefined) return oneGroup(call);
   const health = await healthIfSharded(call.connection);
-  return health === undefined ? plainGroups(call) : shardGroups(call, health.map);
+  return health === undefined ? plainGroups(call) : shardGroups(call, health);
 }
 
 export function oneGroup({ client, connection: { group }, endpoints, namedGroup }: OnlineCall): ClusterGroups {
@@ -33,6 +35,7 @@ export function oneGroup({ client, connection: { group }, endpoints, namedGroup 
     first: group,
     addresses: new Map([[group, endpoints]]),
     stopped: [],
+    hostsWithout: () => [],
     list: () => Promise.resolve([group]),
     call: (_, run) => run(client),
     removalOf: (_, member) => (namedGroup === undefined ? member : `${member} --group ${group}`),
@@ -66,12 +69,16 @@ async function plainGroups(call: OnlineCall): Promise<ClusterGroups> {
   };
 }
 
-function shardGroups({ connection }: OnlineCall, map: ShardMap): ClusterGroups {
+function shardGroups({ connection }: OnlineCall, { map, hosts }: ServiceHealth): ClusterGroups {
   const shards = new ShardClient(forwarded(connection));
   return {
     first: DIRECTORY,
     addresses: new Map(Object.keys(map.groups).map((group) => [group, addressesOf(map, group)])),
     stopped: [],
+    hostsWithout(members) {
+      const used = new Set<string>(members.map(({ id }) => hostOfReplica(id)));
+      return hosts.filter(({ id }) => !used.has(id));
+    },
     list: async () => Object.keys((await shards.map()).groups),
     call: (group, run) => shards.inGroup(group, run),
     // A learner from before the service had shards may be no host of the map.

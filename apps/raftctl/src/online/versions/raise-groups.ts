@@ -13,9 +13,12 @@ const BUSY = { timeout: 60_000, pause: 250 };
 
 type RaiseCall = OnlineCall<{ readonly yes?: true; readonly expected?: string }>;
 
-interface Support extends Pick<MemberStatus, 'id' | 'role'> {
-  readonly group: string;
-  /** The highest version that the member supports. Undefined if it is not connected to its leader. */
+/** A member, or a host of shards without a replica. That has no group and no role. */
+interface Support {
+  readonly id: string;
+  readonly group?: string;
+  readonly role?: MemberStatus['role'];
+  /** The highest version that it supports. Undefined if it is not connected to its leader, or does not respond. */
   readonly max: number | undefined;
 }
 
@@ -35,13 +38,16 @@ export async function raiseGroups(call: RaiseCall, text: string | undefined): Pr
   });
   if (expected !== undefined) await noteOneGroup(call);
   const members = [...statuses.values()].flatMap(supportOf);
+  members.push(...groups.hostsWithout(members).map(({ id, versions }) => ({ id, max: versions?.max })));
   const newest = members.reduce((highest, { max = 0 }) => Math.max(highest, max), CLUSTER_VERSION_MAX);
   if (wanted !== undefined && wanted > newest)
     throw new InvalidArgumentError(`neither a node nor this command knows a cluster version above ${newest}`);
   const heldBackBy = noteHeldBack(call, members, wanted ?? newest);
   const version = wanted ?? members.reduce((lowest, { max = Infinity }) => Math.min(lowest, max), Infinity);
   const due = new Map([...statuses].filter(([, { clusterVersion }]) => clusterVersion < version));
-  const behind = members.find(({ group, max = 0 }) => due.has(group) && max < version);
+  const behind = members.find(
+    ({ group, max = 0 }) => (group === undefined ? due.size > 0 : due.has(group)) && max < version,
+  );
   if (behind !== undefined) throw refusal(groups, behind);
   const lowest = Math.min(...[...due.values()].map(({ clusterVersion }) => clusterVersion));
   if (due.size > 0 && !(await isConfirmed(call, lowest, version))) return EXIT.failed;
@@ -93,9 +99,10 @@ function refusal(groups: ClusterGroups, { group, id, role, max }: Support): Raft
   const why =
     max === undefined
       ? `is not connected${role === 'learner' ? ', and learners count too' : ''}: start it or, if it is gone for ` +
-        `good, run "raftctl remove ${groups.removalOf(group, id)}"`
+        `good, run "raftctl remove ${groups.removalOf(group ?? groups.first, id)}"`
       : `supports only ${max}: upgrade it`;
-  return new RaftError('CLUSTER_VERSION', `no group was raised, because ${id} of group ${group} ${why}`);
+  const subject = group === undefined ? `host ${id}, which may get replicas,` : `${id} of group ${group}`;
+  return new RaftError('CLUSTER_VERSION', `no group was raised, because ${subject} ${why}`);
 }
 
 async function isConfirmed(call: RaiseCall, from: number, to: number): Promise<boolean> {

@@ -1,4 +1,4 @@
-import { statusesOf, survey, type Survey, surveyGroups } from '@lolraft/raft-client/internal';
+import { hasBegun, statusesOf, survey, type Survey, surveyGroups } from '@lolraft/raft-client/internal';
 import type { VersionRange } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
@@ -19,11 +19,13 @@ interface MemberBuild {
 export interface Versions {
   /** The lowest version of any group that responds. */
   readonly clusterVersion: number;
+  /** True if no group that responds has had a leader yet. `clusterVersion` is then provisional. */
+  readonly isNew: boolean;
   /** The groups with a higher version, as after an interrupted raise. A rollback depends on them. */
   readonly higher: Readonly<Record<string, number>>;
   /** The highest version that every member supports. Undefined if any member's versions are unknown. */
   readonly highest: number | undefined;
-  /** Each node once. */
+  /** Each node once. A host of shards without a replica has the role `host`. */
   readonly members: readonly MemberBuild[];
   /** The groups of which no replica has given its members. */
   readonly unknown: readonly string[];
@@ -41,19 +43,25 @@ export async function surveyVersions(call: OnlineCall): Promise<Versions> {
     others,
   );
   // A replica without members has not got the version of its group yet.
-  const isKnown = (found: Survey | undefined): boolean => (found?.best?.membership.members.length ?? 0) > 0;
+  const isKnown = (each: Survey | undefined): boolean => (each?.best?.membership.members.length ?? 0) > 0;
   const known = [own, ...surveys].filter(isKnown);
   if (known.length === 0) known.push(requireResponse(own));
   const byNode = new Map<string, MemberBuild>();
   for (const member of known.flatMap(buildsOf))
     if (byNode.get(hostOfReplica(member.id))?.versions === undefined) byNode.set(hostOfReplica(member.id), member);
   const members = [...byNode.values()];
+  for (const { id, versions } of groups.hostsWithout(members))
+    members.push({ id, role: 'host', build: undefined, versions });
   const maxima = members.flatMap(({ versions }) => versions?.max ?? []);
-  const statuses = known.flatMap(({ best }) => best ?? []);
+  const found = known.flatMap(({ best }) => best ?? []);
+  // A node that waits to be added has no entry either, but its cluster may have begun.
+  const isNew = known.every(isKnown) && !found.some(hasBegun);
+  const statuses = found.some(hasBegun) ? found.filter(hasBegun) : found;
   const clusterVersion = Math.min(...statuses.map((each) => each.clusterVersion));
   const above = statuses.filter((each) => each.clusterVersion > clusterVersion);
   return {
     clusterVersion,
+    isNew,
     higher: Object.fromEntries(above.map((each) => [each.group, each.clusterVersion])),
     highest: maxima.length > 0 && maxima.length === members.length ? Math.min(...maxima) : undefined,
     members,
