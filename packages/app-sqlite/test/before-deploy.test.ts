@@ -61,7 +61,7 @@ describe('named migrations of SQLite before a deploy', function () {
   it('run once in the development mode, also after a merge or an edit', async () => {
     const options = { dev: true, sqlite: BINDING, folder, log: () => undefined };
     {
-      await using node = await start({ ...options, app: defineApp({ ...appOf(), replicate: 'calls' }) });
+      await using node = await start({ ...options, app: defineApp({ ...appOf(), replicate: 'calls' as 'changes' }) });
       await node.commands.add('a');
     }
     const merged = 'UPDATE notes SET stars = stars + 1';

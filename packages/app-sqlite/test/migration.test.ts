@@ -166,7 +166,7 @@ describe('a migration', () => {
     const { machine } = test.replica;
     machine.calls.initialize(old.replica.machine.latest.manifest);
     mkdirSync(path.join(test.folder, 'app.db'));
-    expect(() => machine.calls.upgradeTo(machine.latest.manifest, 1)).to.throw(StorageFailedError, 'check the disk');
+    expect(() => machine.calls.upgradeTo(machine.latest.manifest)).to.throw(StorageFailedError, 'check the disk');
   });
 
   it('reports a full disk, also if the app throws its own error', () => {

@@ -156,7 +156,7 @@ describe('statements in the worker thread', function () {
     machine.calls.tryMigration(machine.latest);
     expect(await beforeTrial).to.deep.equal([[1]]);
     const beforeMigration = twice(test, 'SELECT 1');
-    machine.calls.upgradeTo(machine.latest.manifest, 1);
+    machine.calls.upgradeTo(machine.latest.manifest);
     expect(await beforeMigration).to.equal('UNAVAILABLE');
   });
 

@@ -219,12 +219,9 @@ export interface TimeLimits {
 }
 
 /** The parts of the argument of `defineApp` that decide what the log holds, and how deploys work. */
-export interface ReplicationOptions<S, Mode, Name extends string = string> {
-  /**
-   * With `'changes'`, only the leader runs a command, and the log holds what it has changed. With `'calls'`, every node
-   * runs it, so it must be deterministic, and each change of it needs a new `version`. Default: `'calls'`.
-   */
-  readonly replicate?: Mode;
+export interface ReplicationOptions<S, Name extends string = string> {
+  /** It has no effect: every app logs changes. */
+  readonly replicate?: 'changes' | undefined;
   /**
    * With `'changes'` and a state in memory: each runs once, in this order, on data that has not had it. A new cluster
    * begins with `state()`, and runs none. Never rename or delete one that was deployed.
@@ -244,11 +241,6 @@ export interface ReplicationOptions<S, Mode, Name extends string = string> {
   readonly privateInputs?: readonly Name[] | undefined;
 }
 
-/** What the result of `defineApp` has beyond `DeclaredApp`. */
-export type ReplicationOf<Mode> = [Mode] extends ['changes']
-  ? { readonly replicate: 'changes'; readonly migrations: Readonly<Record<string, never>> }
-  : unknown;
-
 type AnyFunctions = Readonly<Record<string, (state: never, input: never, context: never) => unknown>>;
 
 /** The result of `defineApp`. The next version may reuse its parts, such as `...shop.commands`. */
@@ -260,6 +252,7 @@ export interface DeclaredApp<S extends object = object, C = AnyFunctions, Q = An
   readonly effects: E;
   readonly commands: C;
   readonly queries: Q;
+  readonly migrations: Readonly<Record<string, never>>;
   readonly idempotency?: IdempotencyOptions | undefined;
 }
 

@@ -1,5 +1,5 @@
 // For other lol packages only. This API is not stable.
-export { isDeclaredApp, versionOf } from './define-app.js';
+export { asReleased, isDeclaredApp, versionOf } from './define-app.js';
 export { Replica, type ReplicaOptions } from './host/replica.js';
 export type { LocalReport } from './group/call-counts.js';
 export { hostedApp } from './host/host-app.js';
@@ -24,7 +24,7 @@ export { isPlainObject } from './state/check-value.js';
 export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, isBug, synchronous } from './errors.js';
 export type { AppClock } from './group/leader.js';
-export { findMigrationError } from './calls/upgrade.js';
+export { findMigrationError } from './old-log/upgrade.js';
 export {
   decodeMessage,
   requestedName,

@@ -6,11 +6,6 @@ export interface AppStatus {
   readonly name: string;
   /** The version in force; 0 while the class app before it runs. */
   readonly version: number;
-  /**
-   * Only if the code has `previous`: the oldest version that a member may still need. The code can drop older ones,
-   * unless a backup needs them. `raftctl compact` raises it.
-   */
-  readonly oldestVersionNeeded?: number;
   /** Why the last migration has failed. The old version stays in force, and the leader tries again. */
   readonly upgradeError: string | undefined;
   /** Only if the app replicates changes: the names of the applied migrations, in the order in which they ran. */
@@ -98,11 +93,9 @@ export function sumTaskCounts(counts: readonly TaskCount[]): TaskCount[] {
 
 /** The status of two shards together. */
 export function combineStatus(a: AppStatus, b: AppStatus): AppStatus {
-  const needed = [a, b].flatMap((part) => part.oldestVersionNeeded ?? []);
   return {
     name: a.name,
     version: Math.min(a.version, b.version),
-    ...(needed.length > 0 && { oldestVersionNeeded: Math.min(...needed) }),
     upgradeError: a.upgradeError ?? b.upgradeError,
     timers: a.timers + b.timers,
     effects: a.effects + b.effects,

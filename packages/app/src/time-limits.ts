@@ -12,7 +12,7 @@ const [MIN_LIMIT, MAX_LIMIT] = [50, 2 ** 31 - 1];
 /** @throws {InvalidArgumentError} */
 export function readTimeLimits(
   mode: 'calls' | 'changes',
-  options: ReplicationOptions<never, never>['timeLimits'] = {},
+  options: ReplicationOptions<never>['timeLimits'] = {},
 ): CheckedTimeLimits {
   if (Object(options) !== options)
     throw new InvalidArgumentError('timeLimits must be an object, such as { query: 1_000 }');
@@ -26,9 +26,6 @@ export function readTimeLimits(
       throw new InvalidArgumentError(
         `timeLimits.${name} must be Infinity, or ${MIN_LIMIT} to ${MAX_LIMIT} milliseconds, not ${String(value)}`,
       );
-  if (mode === 'calls' && limits.command !== Infinity)
-    throw new InvalidArgumentError(
-      "timeLimits.command needs replicate: 'changes', because nodes differ in their speed",
-    );
-  return limits;
+  // Every node runs a logged call, and nodes differ in their speed.
+  return mode === 'calls' ? { ...limits, command: Infinity } : limits;
 }

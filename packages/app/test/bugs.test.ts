@@ -164,7 +164,10 @@ describe('a time limit', () => {
       queries: { count },
     };
     for (const replicate of ['calls', 'changes'] as const) {
-      await using cluster = new AppCluster(defineApp({ ...app, replicate, timeLimits: { query: '0.1s' } }), 1);
+      await using cluster = new AppCluster(
+        defineApp({ ...app, replicate: replicate as 'changes', timeLimits: { query: '0.1s' } }),
+        1,
+      );
       cluster.replicaOptions = { incidents: new Incidents(undefined) };
       await cluster.start();
       await cluster.client.commands.add();

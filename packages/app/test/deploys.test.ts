@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { z } from 'zod';
-import { findMigrationError } from '../src/calls/upgrade.js';
+import { findMigrationError } from '../src/old-log/upgrade.js';
 import { type DeclaredApp, defineApp, effect, Table } from '../src/index.js';
 import { readsClockOrRandom } from '../src/manifest.js';
 import { decode } from '../src/state/codec.js';

@@ -1,6 +1,5 @@
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
-import { sourceWarnings } from '../src/calls/source-warnings.js';
 import { Caller } from '../src/client/caller.js';
 import { versionOf } from '../src/define-app.js';
 import { defineApp, Table } from '../src/index.js';
@@ -54,32 +53,5 @@ describe('a caller with waitForVersion', () => {
     const { value } = await cluster.client.client.write(encodeMessage({ ...header, waits: undefined }, input));
     expect(thrown(() => unwrapResponse(value))).to.include({ appCode: 'VERSION_PENDING' });
     expect(await cluster.clientOf(defineApp({ ...third, waitForVersion: false })).commands.reply(REPLY)).to.equal(1);
-  });
-});
-
-describe('the source of code that logs calls', () => {
-  const migrated = (previous: typeof first) =>
-    defineApp({
-      ...previous,
-      version: previous.version + 1,
-      previous,
-      migrateRows: { hours: (hours) => hours * 60 },
-      migrate: (old) => ({ ...old, replies: [] }),
-    });
-
-  it('is reported if it repeats a migration', () => {
-    for (const app of [first, second, migrated(first)]) expect(sourceWarnings(versionOf(app))).to.deep.equal([]);
-    expect(sourceWarnings(versionOf(migrated(migrated(first)))).join()).to.match(
-      /^migrateRows.hours of version 3 has the same text.*,migrate of version 3/,
-    );
-  });
-
-  it('is reported once at the start if a command reads the clock', async () => {
-    const app = defineApp({ ...first, commands: { ...first.commands, bid: () => Date.now() > 0 } });
-    await using cluster = new AppCluster(app, 1);
-    await cluster.start();
-    await cluster.client.commands.bid();
-    expect(cluster.lines.filter((line) => line.includes('the source of bid reads the clock'))).to.have.length(1);
-    expect(sourceWarnings(versionOf(defineApp({ ...app, replicate: 'changes' })))).to.deep.equal([]);
   });
 });

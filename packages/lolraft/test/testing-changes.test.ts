@@ -105,7 +105,7 @@ describe('a test cluster that replicates changes', function () {
     const { cause } = await refused(cluster.deploy(changed({ mark, bad })), 'the migration bad has failed');
     expect(cause).to.be.instanceOf(SyntaxError);
     await refused(cluster.deploy(changed({ other: mark })), 'lacks the applied mark');
-    await refused(cluster.deploy(defineApp({ ...desk, replicate: 'calls' })), 'this build logs calls');
+    await refused(cluster.deploy(defineApp({ ...desk, replicate: 'calls' as 'changes' })), 'this build logs calls');
     await cluster.commands.open('c');
     expect(await cluster.queries.get('a')).to.include({ title: 'a!' });
     expect((await cluster.status()).migrations).to.deep.equal(['mark']);

@@ -74,7 +74,7 @@ describe('lint rules', () => {
     'layers within a package': [
       ['app/src/host', `import '../changes/deploy.js';\nimport './lead.js';`, ok],
       ['app/src/changes', `import '../host/replica.js';`, layering],
-      ['app/src/changes', `export type Log = import('../calls/call-log.js').CallLog;`, layering],
+      ['app/src/changes', `export type Log = import('../old-log/call-log.js').CallLog;`, layering],
       ['app/src/state', `import '../define-app.js';`, layering],
       ['app/src/unlisted', `import '../errors.js';`, layering],
       ['app/src/host', `import '../unlisted/file.js';`, layering],

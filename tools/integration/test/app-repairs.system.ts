@@ -178,10 +178,8 @@ describe('raftctl and a declared app', function () {
     await first.raft.shutdown();
     await using second = await open(defineApp({ ...app, version: 2, previous: app }));
     await until(async () => (await second.status()).version === 2, 'the upgrade');
-    expect((await second.status()).oldestVersionNeeded).to.equal(1);
     expect(await ctl('status')).to.include('the code must keep the versions from 1 on');
     expect(await ctl('compact', '--no-erase')).to.include('must keep the versions from 2 on');
-    expect((await second.status()).oldestVersionNeeded).to.equal(2);
     await second.raft.shutdown();
     await using third = await open(defineApp({ ...app, version: 2 }));
     expect(await third.commands.add()).to.equal(2);

@@ -164,7 +164,7 @@ describe('raftctl app', function () {
   for (const replicate of ['calls', 'changes'] as const)
     it(`lists only the failures in a log of ${replicate}, and says which it cannot know`, async () => {
       await listen(1);
-      const options = { ...cluster.options('n1'), app: defineApp({ ...shop, replicate }) };
+      const options = { ...cluster.options('n1'), app: defineApp({ ...shop, replicate: replicate as 'changes' }) };
       for (const user of ['ann', 'bob']) {
         await cluster.stop('n1');
         const { commands } = cluster.adopt(await start(options));

@@ -126,7 +126,7 @@ describe('a trace', function () {
     const paths = replicate === 'changes' ? OF_CHANGES : OF_CALLS;
 
     it(`continues through a follower and at the next leader, with a log of ${replicate}`, async () => {
-      const nodes = await startAll(defineApp({ ...shop, replicate, tracer }), 3);
+      const nodes = await startAll(defineApp({ ...shop, replicate: replicate as 'changes', tracer }), 3);
       const leader = () => until(() => nodes.find(({ raft }) => raft.status().role === 'leader'), 'a leader');
       await nodes[0]!.commands.done('');
       const first = await leader();
@@ -136,7 +136,12 @@ describe('a trace', function () {
     });
 
     it(`continues after a restart on SQLite, with a log of ${replicate}`, async () => {
-      const app = defineApp({ ...shop, state: sqlite('CREATE TABLE orders (id)'), replicate, tracer });
+      const app = defineApp({
+        ...shop,
+        state: sqlite('CREATE TABLE orders (id)'),
+        replicate: replicate as 'changes',
+        tracer,
+      });
       await order((await startAll(app, 1, SQLITE_BINDING))[0]!, replicate === 'changes');
       await cluster.stop('n1');
       await run(app, 'n1', SQLITE_BINDING);

@@ -1,9 +1,8 @@
 // The leader's side of `MigrationLog`.
 import { type Stepwise, TimeSlicer } from '@lolraft/raft-core/internal';
-import { invalidValue } from '../errors.js';
-import { type EntryWriter, type Leader, writeEntry } from '../group/leader.js';
+import { type EntryWriter, writeEntry } from '../group/leader.js';
 import type { NamedMigration } from '../declared-migrations.js';
-import { missingFields, recordsOf } from './plan.js';
+import { recordsOf } from './plan.js';
 import { type MigrationObserver, recordMigrations } from './record-migrations.js';
 
 /** Characters of a fragment. */
@@ -111,18 +110,4 @@ function* fragmentsOf(texts: string[], length: number): Generator<string, void, 
     }
   }
   yield rest;
-}
-
-/** @throws unless the machine's code, which logs calls, declares the state that a log of changes has left. */
-export function checkFitsCalls({ latest, engine, meta, state }: Leader['machine']): void {
-  engine?.migrate([{ app: latest.app, run: () => undefined }], meta, true);
-  const missing = missingFields(latest.manifest, undefined, state);
-  if (missing.length > 0)
-    throw invalidValue(`state() has ${missing.join(', ')}, and the restored state has not: declare the state as it is`);
-}
-
-/** Puts the leader's version in force on a restored state that had a log of changes. @throws if it does not fit. */
-export async function returnToCalls(leader: Leader): Promise<void> {
-  checkFitsCalls(leader.machine);
-  await writeEntry(leader, { type: 'logCalls', target: leader.machine.latest.manifest });
 }

@@ -47,7 +47,8 @@ interface RunningCall extends WatchedCall {
 
 interface CallLimitsDeps {
   readonly host: Pick<AppHost, 'node' | 'group' | 'signal' | 'threadCalls' | 'entryChecksum'>;
-  readonly limits: CheckedTimeLimits;
+  /** They change when a log of calls ends. */
+  readonly limits: () => CheckedTimeLimits;
   readonly incidents: Incidents;
 }
 
@@ -58,7 +59,9 @@ export const refusals = new WeakSet<object>();
 export class CallLimits {
   readonly #deps: Omit<CallLimitsDeps, 'host'> & Pick<AppHost, 'node' | 'group'>;
   readonly #watchdog = Watchdog.shared;
-  readonly #subjects: Partial<Record<LimitedCall['kind'], Map<string, Subject>>> = {};
+  #subjects: Partial<Record<LimitedCall['kind'], Map<string, Subject>>> = {};
+  /** The limits that `#subjects` have. */
+  #limits: CheckedTimeLimits | undefined;
   /** What the watchdog's thread has got. */
   #peers: Peers = { id: this.#watchdog.newId(), calls: [] };
   #currentCalls: (() => Peers['calls']) | undefined;
@@ -77,7 +80,7 @@ export class CallLimits {
 
   /** Whether queries have a limit. */
   get ofQueries(): boolean {
-    return this.#deps.limits.query !== Infinity;
+    return this.#deps.limits().query !== Infinity;
   }
 
   /** @throws {AppError} `TIME_LIMIT_EXCEEDED`, and whatever `work` throws. */
@@ -145,7 +148,7 @@ export class CallLimits {
 
   /** Limits a query that occupies a worker thread. */
   limitThread(query: LimitedCall, fail: (error: AppError) => void): ThreadLimit | undefined {
-    const limit = this.#deps.limits.worker;
+    const limit = this.#deps.limits().worker;
     if (limit === Infinity) return undefined;
     const call = { subject: { ...this.#subjectOf(query), limit }, index: 0, input: hashOfInput(query) };
     let heap: HeapBudget | undefined;
@@ -210,10 +213,12 @@ export class CallLimits {
   }
 
   #subjectOf({ kind, name, code }: LimitedCall): Subject {
+    const limits = this.#deps.limits();
+    if (limits !== this.#limits) [this.#subjects, this.#limits] = [{}, limits];
     const byName = (this.#subjects[kind] ??= new Map<string, Subject>());
     const known = byName.get(name);
     if (known !== undefined) return known;
-    const { node, group, limits, incidents } = this.#deps;
+    const { node, group, incidents } = this.#deps;
     const { limit } = KINDS[kind];
     const subject: Subject = {
       id: this.#watchdog.newId(),

@@ -46,7 +46,7 @@ describe('an entry with changes', () => {
     const leader = TestLeader.start(app);
     leader.call('add', 'a');
     expect(String(await leader.snapshot())).to.include('"@[');
-    const node = await leader.restore(defineApp({ ...app, replicate: 'calls' }));
+    const node = await leader.restore(defineApp({ ...app, replicate: 'calls' as 'changes' }));
     node.operate({ type: 'logCalls', target: node.machine.latest.manifest });
     expect(String(await node.snapshot()))
       .to.include('"~[')
@@ -58,7 +58,7 @@ describe('an entry with changes', () => {
     const row = { at: new Date(), html: '<'.repeat(800_000) };
     const leader = TestLeader.start(defineApp({ ...app, commands: { put: ({ rows }) => void rows.set('a', row) } }));
     leader.call('put');
-    const node = await leader.restore(defineApp({ ...app, replicate: 'calls' }));
+    const node = await leader.restore(defineApp({ ...app, replicate: 'calls' as 'changes' }));
     node.operate({ type: 'logCalls', target: node.machine.latest.manifest });
     expect(node.query('keys')).to.deep.equal(['a']);
   });

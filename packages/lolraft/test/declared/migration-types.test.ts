@@ -73,12 +73,11 @@ export function mistakes(): void {
 }
 
 describe('a spread of an app that replicates changes', () => {
-  it('has its mode and its migrations', () => {
-    expect(spread.replicate satisfies 'changes').to.equal('changes');
+  it('has its migrations', () => {
     expect(Object.keys(defineApp({ ...spread }).migrations)).to.deep.equal(['addFees', 'double', 'addLimit']);
   });
 
   it('needs no previous after the move from a log of calls', () => {
-    expect(defineApp({ ...moved }).replicate satisfies 'changes').to.equal('changes');
+    expect(defineApp({ ...moved }).version).to.equal(1);
   });
 });

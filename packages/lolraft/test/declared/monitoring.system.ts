@@ -67,7 +67,7 @@ describe('the status page of each node', () => {
     it(`names the failed commands of a log of ${replicate}, and counts no check of readiness`, async () => {
       await using nodes = new LocalCluster();
       nodes.members = await freeMembers(['n1', 'n2']);
-      const options = { app: defineApp({ ...app, replicate }), http: 0, statusPage: true };
+      const options = { app: defineApp({ ...app, replicate: replicate as 'changes' }), http: 0, statusPage: true };
       const failedReads: string[] = [];
       const run = async (id: string) => {
         const node = nodes.adopt(await start({ ...nodes.options(id), ...options }));

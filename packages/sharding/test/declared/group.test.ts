@@ -155,7 +155,7 @@ describe('a group of a declared app', () => {
     deposit(source, 'fig', 500);
     deposit(target, 'pear', 0);
     const range = { from: '', to: 'm' };
-    target.shard.importKeys(range, source.piece(range), { time: 200 * MINUTE, exportTime: 520 * MINUTE });
+    target.shard.importKeys(range, source.piece(range), { index: 1, time: 200 * MINUTE, exportTime: 520 * MINUTE });
     joined.shard.joinKeys(target.piece());
     expect([239, 240].map((time) => deposit(target, 'fig', time))).to.deep.equal([1, 2]);
     expect([900, 939, 940].map((time) => deposit(joined, 'fig', time))).to.deep.equal([1, 1, 2]);
@@ -387,7 +387,6 @@ describe('the log of calls on shards', () => {
 
   it('cannot be replaced by a log of changes', () => {
     const changes = defineApp({ ...app, replicate: 'changes' });
-    // @ts-expect-error The types refuse it too.
     expect(() => shardApp(changes, keys)).to.throw('cannot run on shards, which log calls');
     expect(() => hostShardedApp({ ...generic(app, keys), app: changes })).to.throw('cannot run on shards');
   });

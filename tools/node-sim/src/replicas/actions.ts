@@ -183,7 +183,7 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
       if (run.random.int(4) > 0) await briefly(run, each, () => each.group.compact());
     const read = await atLeader(run, (group) => group.read(request('status', ''), CALL));
     const status = read && (decodeResult(read.value) as AppStatus);
-    if (status?.oldestVersionNeeded !== 2 || run.members.length < run.cluster.builds.size) return;
+    if (status?.migrations === undefined || run.members.length < run.cluster.builds.size) return;
     run.release = { ...run.release, dropsPrevious: true };
     await restart(run, node, run.release);
   },

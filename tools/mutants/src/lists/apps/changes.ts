@@ -158,7 +158,7 @@ export const CHANGES: readonly Mutant[] = [
   app(
     'caller-does-not-wait-for-its-version',
     NEWER,
-    'calls/calls-mode',
+    'old-log/calls-mode',
     'true && version > app.version',
     'true && version > app.version + 1',
   ),

@@ -23,11 +23,11 @@ export const RESTORED_APPS: readonly Mutant[] = [
     'hasInputKeys: true',
   ),
   app('effect-key-depends-on-property-order', KEYS, 'state/codec', 'Object.keys(value).sort()', 'Object.keys(value)'),
-  app('effect-key-version-is-not-in-backups', KEYS, 'calls/call-log', "{ ...meta, inputKeys: 'used' }", 'meta'),
+  app('effect-key-version-is-not-in-backups', KEYS, 'old-log/call-log', "{ ...meta, inputKeys: 'used' }", 'meta'),
   app(
     'effect-key-raises-an-upgraded-cluster',
     'rule 20',
-    'calls/call-log',
+    'old-log/call-log',
     'entry.plansInputKeys === true',
     'entry.init !== undefined',
   ),

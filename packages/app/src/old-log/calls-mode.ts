@@ -1,4 +1,4 @@
-import type { AppError, AppHost, MaybePromise } from '@lolraft/raft-core';
+import type { AppError, MaybePromise } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { migrating, unknownFunction, VERSION_PENDING, versionPending } from '../errors.js';
 import type { FirstEntry } from '../group/entries.js';
@@ -11,7 +11,6 @@ import type { Task } from '../machine/tasks.js';
 import { changedCommands, type Manifest } from '../manifest.js';
 import type { CallsMachine } from './call-log.js';
 import { encodeInitialState } from './initial-state.js';
-import { versionsInUse } from './needed-versions.js';
 import { Upgrader, warnOfOtherMigration } from './upgrade.js';
 
 interface CallsDeps extends ModeDeps<CallsMachine> {
@@ -25,7 +24,6 @@ export class CallsMode implements Mode {
   readonly mayRun = true;
   readonly upgrader = new Upgrader();
   readonly #deps: CallsDeps;
-  #host: AppHost | undefined;
   #initialState: InitialState | null | undefined;
   #hasCheckedSource = false;
 
@@ -41,10 +39,6 @@ export class CallsMode implements Mode {
   get #app(): DeclaredApp {
     const { rules, latest } = this.#deps.machine;
     return (rules ?? latest).app;
-  }
-
-  attach(host: AppHost): void {
-    this.#host = host;
   }
 
   prepare(request: Request, input: string): Uint8Array {
@@ -98,13 +92,11 @@ export class CallsMode implements Mode {
   }
 
   /** What the other members learn of this node, in any mode. */
-  describe(): Pick<Description, 'oldestNeeded' | 'migratedFor'> {
-    const { oldestNeeded } = versionsInUse(this.#deps.machine, this.#host);
-    return { oldestNeeded, migratedFor: this.upgrader.migratedFor };
+  describe(): Pick<Description, 'endsCalls'> {
+    return { endsCalls: this.#deps.machine.code.keepsCalls === true ? undefined : true };
   }
 
   applied(): void {
-    if (this.#host !== undefined) this.upgrader.migrateAhead(this.#deps, this.#host);
     this.#warnOfOtherSource();
   }
 

@@ -59,12 +59,6 @@ export interface CallsMachine extends ReplicatedState {
 export class CallLog implements Commands {
   /** Whether this node has loaded or applied any data of a class app. */
   hasClassData = false;
-  /** By version: the index of the last upgrade or import of this run that has needed it. */
-  readonly usedUntil = new Map<number, number>();
-  /** The version of the first entry, if this run has applied it. */
-  firstVersion: number | undefined;
-  /** The index of the last pause whose migration has succeeded at a leader, if this run knows of it. */
-  passedPause: number | undefined;
   readonly #machine: ReplicatedState;
   readonly #runner: CallRunner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
@@ -76,7 +70,7 @@ export class CallLog implements Commands {
   constructor(machine: ReplicatedState) {
     this.#machine = machine;
     this.#runner = machine.runner;
-    this.#classHost = classVersionOf(machine.latest)?.host(machine.runner.log);
+    this.#classHost = classVersionOf(machine.code)?.host(machine.runner.log);
     this.#class = this.#classHost;
   }
 
@@ -142,7 +136,10 @@ export class CallLog implements Commands {
       case 'trial':
         if (meta.pause !== undefined)
           this.#machine.meta = { ...meta, pause: { ...meta.pause, trials: meta.pause.trials + 1 } };
-        if (entry.hasPassed === true) this.passedPause = meta.pause?.index;
+        return undefined;
+      case 'beginChanges':
+        if (this.mayEnd && entry.target.version === (meta.manifest?.version ?? NaN) + 1)
+          this.#beginChanges(entry.target, entry.migrations);
         return undefined;
       case 'splitFields':
         return this.#splitFields();
@@ -157,7 +154,7 @@ export class CallLog implements Commands {
         this.#endPause(entry.failure ?? meta.upgradeFailure);
         return undefined;
       case 'upgrade':
-        this.#upgrade(entry, info.index);
+        this.#upgrade(entry);
         return undefined;
       default:
         return evaluate(this.#machine, this, entry, input, info);
@@ -196,7 +193,7 @@ export class CallLog implements Commands {
     if (this.#machine.meta.unused?.includes(command) !== true) return;
     this.#machine.meta = { ...this.#machine.meta, unused: missingFrom([command], this.#machine.meta.unused) };
     this.#machine.rules = rulesFor(
-      this.#machine.latest,
+      this.#machine.code,
       this.#machine.meta.manifest as Manifest,
       this.#machine.meta.unused,
     );
@@ -229,7 +226,7 @@ export class CallLog implements Commands {
 
   /** Puts the first version in force. @throws {AppError} `WRONG_CODE` */
   initialize(manifest: Manifest, environment: Environment = this.#machine.meta, state?: Entry['state']): void {
-    const { app } = rulesFor(this.#machine.latest, manifest, this.#machine.meta.unused);
+    const { app } = rulesFor(this.#machine.code, manifest, this.#machine.meta.unused);
     const engine = this.#machine.engineOf(app);
     engine?.migrate([{ app, run: () => undefined }], environment, false);
     if (engine !== undefined) this.#putInForce(manifest, NO_STATE);
@@ -237,11 +234,10 @@ export class CallLog implements Commands {
     if (state !== undefined) this.#machine.meta = { ...this.#machine.meta, mayRaise: true };
     // Otherwise a replay would call the `state()` of later code.
     this.#machine.wantsSnapshot = !state;
-    this.firstVersion = manifest.version;
   }
 
   #putInForce(manifest: Manifest, state: StoredState): void {
-    this.#machine.rules = rulesFor(this.#machine.latest, manifest, this.#machine.meta.unused);
+    this.#machine.rules = rulesFor(this.#machine.code, manifest, this.#machine.meta.unused);
     this.#machine.meta = { ...this.#machine.meta, manifest };
     this.#machine.state = state;
     this.#class = undefined;
@@ -253,7 +249,7 @@ export class CallLog implements Commands {
   }
 
   /** A late or repeated entry has no effect. */
-  #upgrade({ target, removes, migrations }: Extract<Entry, { type: 'upgrade' }>, index: number): void {
+  #upgrade({ target, removes, migrations }: Extract<Entry, { type: 'upgrade' }>): void {
     const { manifest, pausedFor, unused = [] } = this.#machine.meta;
     if (manifest?.version === target.version) {
       if (pausedFor !== undefined || (!removes && missingFrom(target.commands, manifest.commands).length > 0)) return;
@@ -264,27 +260,32 @@ export class CallLog implements Commands {
       this.#putInForce(target, this.#machine.state);
       this.#endPause(undefined);
     } else if (pausedFor !== undefined && isSameVersion(pausedFor, target)) {
-      if (target.replicate === 'changes') this.#beginChanges(target, migrations, index);
-      else this.upgradeTo(target, index);
+      // Stored by 0.3.0 and 0.4.0: they have ended a log of calls as an upgrade.
+      if (target.replicate === 'changes') this.#beginChanges(target, migrations);
+      else this.upgradeTo(target);
     }
   }
 
+  /** Whether `beginChanges` would take effect. It depends only on the log. */
+  get mayEnd(): boolean {
+    const { meta, tasks, isMoving } = this.#machine;
+    return meta.pausedFor === undefined && !isMoving && tasks.newerKeys.size === 0;
+  }
+
   /** The last entry of a log of calls. It keeps the state as it is. */
-  #beginChanges(target: Manifest, migrations: Meta['migrations'], index: number): void {
+  #beginChanges(target: Manifest, migrations: Meta['migrations']): void {
     const machine = this.#machine;
-    this.usedUntil.set(machine.meta.manifest?.version ?? 0, index);
-    const fieldsMayDiffer = !machine.usesEngine || undefined;
+    const fieldsMayDiffer = !(machine.usesEngine || machine.isSharded) || undefined;
     machine.meta = { ...machine.meta, unused: undefined, inputKeys: 'used', base: '', migrations, fieldsMayDiffer };
     this.#putInForce(target, machine.state);
     this.#endPause(undefined);
     machine.wantsSnapshot = true;
   }
 
-  /** Migrates the state at the entry `index`, and puts a higher version in force. @throws {AppError} `WRONG_CODE` */
-  upgradeTo(target: Manifest, index: number): void {
+  /** Migrates the state, and puts a higher version in force. @throws {AppError} `WRONG_CODE` */
+  upgradeTo(target: Manifest): void {
     const { state, draft } = complete(this.#migrateAtEntry(target));
     draft.commit();
-    this.usedUntil.set(this.#machine.meta.manifest?.version ?? 0, index);
     this.#machine.meta = { ...this.#machine.meta, unused: undefined };
     this.#putInForce(target, state);
     this.#endPause(undefined);
@@ -305,7 +306,7 @@ export class CallLog implements Commands {
   }
 
   *#migrateAtEntry(target: Manifest): ReturnType<CallLog['migrate']> {
-    const rules = rulesFor(this.#machine.latest, target);
+    const rules = rulesFor(this.#machine.code, target);
     try {
       return yield* this.migrate(rules, false);
     } catch (error) {

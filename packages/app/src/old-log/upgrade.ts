@@ -1,30 +1,26 @@
-import type { AppHost } from '@lolraft/raft-core';
 import { backoff, TimeSlicer, complete, type Stepwise, waitFor } from '@lolraft/raft-core/internal';
-import { errorMessage, errorStack, invalidValue } from '../errors.js';
+import { errorMessage, errorStack } from '../errors.js';
 import type { UpgradeFailure } from '../machine/messages.js';
 import type { Version } from '../define-app.js';
-import { changedCommands, changedFields, isSameCode, isSameVersion, type Manifest, missingFrom } from '../manifest.js';
+import { isSameCode, type Manifest } from '../manifest.js';
 import { type Leader as GroupLeader, writeEntry } from '../group/leader.js';
 import type { Task } from '../machine/tasks.js';
 import type { CallsMachine } from './call-log.js';
 import { describeMembers, type Member } from '../group/members.js';
+import { endCalls } from './switch.js';
 
 /** Milliseconds between polls of the members' code descriptions. */
 const POLL_INTERVAL = 250;
-/** The poll interval if no deploy seems to be in progress. */
-const SLOW_POLL_INTERVAL = 5_000;
 /** Milliseconds before a failed migration is tried again. Each attempt pauses commands, so the wait doubles. */
 const BACKOFF = { min: 60_000, max: 3_600_000 };
 /** Milliseconds for which a pause waits for a member that does not respond, beyond the time of a migration. */
 const MEMBER_GRACE = 2_000;
-/** Milliseconds of a trial from which the members migrate ahead of the `upgrade` entry, so that reads continue. */
-const LONG_TRIAL = 100;
 /** The maximum number of trials in one pause. Each member needs at most one, unless its process crashes. */
 const MAX_TRIALS = 9;
 /** The maximum number of log lines per term about members that the upgrade waits for. */
 const MAX_LINES = 100;
 
-interface Leader extends GroupLeader {
+export interface Leader extends GroupLeader {
   readonly machine: CallsMachine;
   readonly workers: { readonly handles: (task: Task) => boolean };
 }
@@ -52,9 +48,6 @@ interface Trial {
  * the leader its term. The pause is in the log, and each node remembers its trial, so a later leader can end it.
  */
 export class Upgrader {
-  /** The index of the last pause for which `migrateAhead` has ended. */
-  migratedFor = 0;
-  #migratingFor: number | undefined;
   #trial: Trial | undefined;
   /** The code of a class app cannot read a pause in the log. So its migration is tried before the pause too. */
   #hasClassPassed = false;
@@ -65,19 +58,7 @@ export class Upgrader {
     return this.#classFailure?.error;
   }
 
-  /** Call after each batch. A node begins only after a leader's trial, because a migration may crash its process. */
-  migrateAhead({ machine, log }: TrialDeps, host: AppHost): void {
-    const { meta, latest } = machine;
-    const pause = machine.calls.passedPause;
-    if (pause === undefined || pause === this.#migratingFor || pause !== meta.pause?.index) return;
-    if (machine.engine !== undefined || meta.pausedFor?.version !== latest.manifest.version) return;
-    this.#migratingFor = pause;
-    void inSlices({ machine, host }, machine.calls.migrate(latest, false), true)
-      .catch((error: unknown) => log(`migrate has succeeded at the leader, and fails here: ${errorStack(error)}`))
-      .then(() => (this.migratedFor = pause));
-  }
-
-  /** Resolves when the leader's code is in force, or the term has ended. */
+  /** Resolves when the log of calls has ended, or the term has ended. */
   async run(leader: Leader): Promise<void> {
     const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
@@ -90,13 +71,15 @@ export class Upgrader {
         await (isSameCode(pausedFor, target) ? this.#endPause(leader) : writeEntry(leader, { type: 'resume' }));
         continue;
       }
-      if (manifest !== undefined && isSameCode(manifest, target) && upgradeFailure === undefined) return;
+      if (manifest?.version === target.version) {
+        if (machine.code.keepsCalls === true) return;
+        await endCalls(leader);
+        continue;
+      }
       const members = await describeMembers(host);
-      const failure = manifest?.version === target.version ? undefined : (upgradeFailure ?? this.#classFailure);
+      const failure = upgradeFailure ?? this.#classFailure;
       const awaited = awaitedMembers(members, target, failure);
-      if (manifest !== undefined && isSameVersion(manifest, target) && awaited.length > 0)
-        await waitFor(host.clock, SLOW_POLL_INTERVAL, signal);
-      else if (awaited.length > 0 || (failure !== undefined && !mayRetry(failure, members, leader.clock.date()))) {
+      if (awaited.length > 0 || (failure !== undefined && !mayRetry(failure, members, leader.clock.date()))) {
         // A member that restarts is absent for a moment, so each line is logged once.
         const line = `version ${target.version} of ${target.name} waits for ${awaited.join(', ')}`;
         if (awaited.length > 0 && !logged.has(line) && logged.size < MAX_LINES) {
@@ -104,8 +87,7 @@ export class Upgrader {
           log(line);
         }
         await waitFor(host.clock, POLL_INTERVAL, signal);
-      } else if (manifest?.version === target.version) await amend(leader, manifest);
-      else await this.#pause(leader, members);
+      } else await this.#pause(leader, members);
     }
   }
 
@@ -131,9 +113,7 @@ export class Upgrader {
     const target = machine.latest.manifest;
     const trial = await this.#runTrial(leader);
     if (trial === undefined || signal.aborted) return;
-    const isLong = trial.error === undefined && trial.milliseconds >= LONG_TRIAL && machine.engine === undefined;
-    if (isLong) await writeEntry(leader, { type: 'trial', hasPassed: true });
-    const isBusy = ([, code]: Member): boolean => code === undefined || (isLong && code.migratedFor !== trial.pause);
+    const isBusy = ([, code]: Member): boolean => code === undefined;
     // Members may have rolled back since the pause began, or may be busy with their own trial.
     const deadline = host.clock.now() + MEMBER_GRACE + 3 * trial.milliseconds;
     let members = await describeMembers(host);
@@ -148,7 +128,6 @@ export class Upgrader {
       if (machine.mode === 'class') this.#classFailure = failure;
       await writeEntry(leader, { type: 'resume', failure });
     } else if (awaitedMembers(members, target, undefined).length > 0) await writeEntry(leader, { type: 'resume' });
-    else if (target.replicate === 'changes') await beginChanges(leader);
     // On shards, keys that arrive end the pause, and the entry has no effect.
     else if ((await writeEntry(leader, { type: 'upgrade', target })) && machine.rules === machine.latest)
       log(`version ${target.version} of ${target.name} is in force`);
@@ -171,26 +150,6 @@ export class Upgrader {
     this.#trial = { pause: pause?.index, error, milliseconds: host.clock.now() - startedAt };
     return this.#trial;
   }
-}
-
-/** Ends the log of calls, during a pause. */
-async function beginChanges(leader: Leader): Promise<void> {
-  const { machine, log } = leader;
-  const { manifest: target, migrations } = machine.latest;
-  if ((await writeEntry(leader, { type: 'upgrade', target, migrations })) && machine.mode === 'changes')
-    log(`${target.name} replicates changes now: run "raftctl compact", and then delete previous`);
-}
-
-/** Nothing runs at the switch to a log of changes, so the build must have the state as it is. @throws {AppError} */
-function checkUnchanged({ latest, rules, engine }: Leader['machine']): void {
-  if (rules === undefined || rules !== latest.previous) throw invalidValue('previous is not in force: deploy it first');
-  const changed = changedFields(rules.manifest, latest.manifest);
-  // lol cannot know whether `migrate` has done the work of a named migration.
-  if (engine === undefined && latest.migrations?.length !== 0) changed.push('migrations');
-  if (changed.length > 0)
-    throw invalidValue(
-      `this build differs from previous in ${changed.join(', ')}: deploy replicate: 'changes' first, and the rest later`,
-    );
 }
 
 /**
@@ -226,25 +185,6 @@ function newFailure(
   return { error, date: clock.date(), count: (previous?.count ?? 0) + 1, starts, isOfTasks };
 }
 
-/**
- * Updates the manifest of the version in force, which all members run, after added commands, changed source text or a
- * rollback.
- */
-async function amend(leader: Leader, inForce: Manifest): Promise<void> {
-  const target = leader.machine.latest.manifest;
-  const removes = missingFrom(target.commands, inForce.commands).length > 0 || undefined;
-  if (!(await writeEntry(leader, { type: 'upgrade', target, removes }))) return;
-  const added = missingFrom(inForce.commands, target.commands);
-  if (added.length > 0) leader.log(`these commands are new: ${added.join(', ')}`);
-  warnOfOtherMigration(inForce, leader.machine.latest, leader.log);
-  const changed = changedCommands(inForce, target);
-  if (changed.length > 0)
-    leader.log(
-      `the code of ${changed.join(', ')} has changed, and the version of ${target.name} is still ${target.version}. ` +
-        'If a command behaves differently now, that needs a new version: a replay would give other results',
-    );
-}
-
 /** Code may drop a migration that has run. One that is added or changed afterwards does not run. */
 export function warnOfOtherMigration(inForce: Manifest, code: Version, log: (line: string) => void): void {
   const hasMigration = code.migrate !== undefined || Object.keys(code.migrateRows).length > 0;
@@ -255,18 +195,13 @@ export function warnOfOtherMigration(inForce: Manifest, code: Version, log: (lin
     );
 }
 
-/**
- * Resolves with undefined as soon as the pause has ended, or the group has stopped.
- * @param isDeferred whether even the first slice waits for the next turn.
- */
+/** Resolves with undefined as soon as the pause has ended, or the group has stopped. */
 async function inSlices<T>(
   { machine, host }: Pick<Leader, 'machine' | 'host'>,
   work: Stepwise<T>,
-  isDeferred = false,
 ): Promise<T | undefined> {
   const pause = machine.meta.pause?.index;
   const slicer = new TimeSlicer(host.clock);
-  if (isDeferred) await slicer.yield();
   while (!host.signal.aborted && machine.meta.pause?.index === pause) {
     const step = work.next();
     if (step.done === true) return step.value;
@@ -284,10 +219,6 @@ function* trialOf({ machine, log, workers }: TrialDeps): Stepwise<MigrationError
   const { latest, rules } = machine;
   let isOfTasks = false;
   try {
-    if (latest.migrations !== undefined) {
-      checkUnchanged(machine);
-      return undefined;
-    }
     const { draft } = yield* machine.calls.migrate(latest, true);
     isOfTasks = !draft.wasRead;
     draft.check(latest.app, rules?.app, workers?.handles);
