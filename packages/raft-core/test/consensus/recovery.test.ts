@@ -203,7 +203,7 @@ describe('rule 26: a forced recovery', () => {
     };
     const identity = { ...state.identity, date: () => 9 };
     const { log, term, build } = state;
-    const joint = { log, term, build, configuration, identity } as unknown as typeof state;
+    const joint = { log, term, build, configuration, identity, versionOfPeers: 0 } as unknown as typeof state;
     const recovery = { ...seen(net, 'a'), keepsMembers: true, removed: [], commands: [] };
     net.step('a', { type: 'beginEra', now: net.now, ...planRecovery(joint, 'mem:a', recovery) });
     const { learners, removals = [], removed } = state.configuration;

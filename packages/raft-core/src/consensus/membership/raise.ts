@@ -30,7 +30,7 @@ export function initialVersion(s: Readonly<ConsensusState>): number {
 /** The version of the group's cluster (rules 2 and 4). Absent members supported it when the cluster got it. */
 export function inheritedVersion(s: Readonly<ConsensusState>): number {
   const version = Math.max(versionOfHost(s), s.versionOfPeers);
-  return Math.min(version, sharedVersion(s, Infinity));
+  return version > 0 ? Math.min(version, sharedVersion(s, Infinity)) : 0;
 }
 
 /** What a pre-vote reply says of the cluster, while the group has not begun (rule 2). */

@@ -150,8 +150,8 @@ export const ELECTION: readonly Mutant[] = [
     'a-pre-vote-grant-carries-the-own-term',
     'rule 8, E5',
     'election/election',
-    'term: granted ? m.term : s.term, granted',
-    'term: s.term, granted',
+    'const term = granted ? m.term : s.term;',
+    'const term = s.term;',
   ),
   one(
     'a-leader-grants-pre-votes',
