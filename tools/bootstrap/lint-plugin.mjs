@@ -68,15 +68,21 @@ export const innerLayers = {
     ['state'],
     ['declaration', 'status', 'key-functions', 'renames'],
     ['schema', 'manifest', 'time-limits', 'declared-migrations'],
+    ['version'],
     ['define-app', 'dropped-fields', 'guard'],
     ['machine'],
     ['task-list', 'group', 'live'],
-    ['calls', 'changes', 'client'],
+    ['changes', 'client'],
     ['inspect'],
     ['host'],
     ['shards', 'dev'],
+    ['old-log'],
     ['index', 'internal', 'client-internal'],
   ],
+};
+/** Folders that only these files of their package may import, whatever their layers. */
+const fences = {
+  'app/src/old-log/': ['host/machine', 'host/replica', 'shards/shard-replica', 'define-app', 'internal'],
 };
 /** Files that may import one package more. The entry point for browsers does not load them. */
 const nodeOnly = { 'kvs-client/src/connect.ts': 'transport-ws', 'lock-client/src/connect.ts': 'transport-ws' };
@@ -101,6 +107,13 @@ function goesDown(name, from, to) {
   const levelOf = (part) => innerLayers[name].findIndex((parts) => parts.includes(part));
   if (!Object.hasOwn(innerLayers, name) || source === target) return true;
   return levelOf(target) !== -1 && levelOf(target) < levelOf(source);
+}
+
+/** The files that may import `to`, if `from` is outside of its fence. The arguments are those of `goesDown`. */
+function importersOf(name, from, to) {
+  const folder = Object.keys(fences).find((each) => `${name}/${to}`.startsWith(each));
+  if (folder === undefined || `${name}/${from}`.startsWith(folder)) return undefined;
+  return fences[folder].map((file) => `src/${file}.ts`);
 }
 
 /** Calls back for every specifier that a file imports, in whatever form. */
@@ -144,6 +157,7 @@ const layering = {
       bare: "raft-core imports nothing: neither 'node:' modules nor packages.",
       layer: "{{name}} may not import '{{specifier}}': imports only go down.",
       inner: "'{{specifier}}' is not below this file: imports only go down. See innerLayers in lint-plugin.mjs.",
+      fence: "'{{specifier}}' only reads data of earlier releases. See fences in lint-plugin.mjs.",
       deep: "'{{specifier}}' reaches into another package: import what its exports give.",
       undeclared: "'{{specifier}}' is not in the {{kind}} of this project's package.json.",
       copy:
@@ -171,7 +185,11 @@ const layering = {
         } else if (isSource && !inside.startsWith('src/')) report('outside');
         else if (project.file.startsWith('src/consensus/') && name === 'raft-core' && inside.startsWith('src/node/'))
           report('pure');
-        else if (isSource && group === 'packages' && !goesDown(name, project.file, inside)) report('inner');
+        else if (isSource && group === 'packages') {
+          const importers = importersOf(name, project.file, inside);
+          if (importers === undefined && !goesDown(name, project.file, inside)) report('inner');
+          else if (importers?.includes(project.file) === false) report('fence');
+        }
         return;
       }
       if (name === 'raft-core' && isSource) return report('bare');

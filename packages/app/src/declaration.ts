@@ -116,7 +116,7 @@ export type CompleteMigration<Old, S, Mapped> = [Mapped] extends [never]
     ? unknown
     : { readonly migrate: unknown };
 
-/** How long the results of idempotency keys are kept. A change needs no new version. */
+/** How long the results of idempotency keys are kept. */
 export interface IdempotencyOptions {
   /** Milliseconds for which a key lasts after its first command. Downtime may not count. Default: 3,600,000. */
   readonly ttl?: number | undefined;
@@ -207,10 +207,10 @@ export type Migration<S> =
 
 /**
  * Milliseconds of processor time after which a call fails with `TIME_LIMIT_EXCEEDED`, or `Infinity`. `defineApp` also
- * takes a time such as `'5s'`. The defaults are for `replicate: 'changes'`. A log of calls has none.
+ * takes a time such as `'5s'`. A log of calls from before 0.5.0 has no defaults, and no limit for commands.
  */
 export interface TimeLimits {
-  /** Only with `replicate: 'changes'`. Keep it well below `consensus.electionTimeoutMin`. Default: 300. */
+  /** Keep it well below `consensus.electionTimeoutMin`. Default: 300. */
   readonly command?: number | undefined;
   /** Also for each run of a watch. Default: 1,000. */
   readonly query?: number | undefined;
@@ -223,19 +223,19 @@ export interface ReplicationOptions<S, Name extends string = string> {
   /** It has no effect: every app logs changes. */
   readonly replicate?: 'changes' | undefined;
   /**
-   * With `'changes'` and a state in memory: each runs once, in this order, on data that has not had it. A new cluster
+   * For a state in memory: each runs once, in this order, on data that has not had it. A new cluster
    * begins with `state()`, and runs none. Never rename or delete one that was deployed.
    */
   readonly migrations?: Readonly<Record<string, Migration<S>>>;
   /**
-   * With `'calls'`: the commands, queries and watches of this code wait while an older `version` is in force, which
+   * Only in a log of calls: commands, queries and watches of this code wait while an older `version` is in force, which
    * could drop a new field of their input. At their timeout, they fail with `VERSION_PENDING`. Default: false.
    */
   readonly waitForVersion?: boolean | undefined;
-  /** How long a command or a query may run. A change needs no new version. */
+  /** How long a command or a query may run. */
   readonly timeLimits?: { readonly [N in keyof TimeLimits]?: TimeLimits[N] | string } | undefined;
   /**
-   * With `'changes'`: the commands whose input stays out of the log and its archive. Their entries still have what they
+   * The commands whose input stays out of the log and its archive. Their entries still have what they
    * store, return, throw, and pass to timers and effects. Default: none.
    */
   readonly privateInputs?: readonly Name[] | undefined;

@@ -17,8 +17,12 @@ export function versionPending(message: string, options?: AppErrorOptions): AppE
   return new AppError(VERSION_PENDING, message, options);
 }
 
-export function migrating({ version }: { readonly version: number }, options?: AppErrorOptions): AppError {
-  return versionPending(`the cluster is migrating to version ${version}`, options);
+export function migrating(
+  { version, replicate }: { readonly version: number; readonly replicate?: string | undefined },
+  options?: AppErrorOptions,
+): AppError {
+  const what = replicate === undefined ? `migrating to version ${version}` : 'ending its log of calls';
+  return versionPending(`the cluster is ${what}`, options);
 }
 
 /** The error for code that cannot apply this log. The node stops, because it would otherwise diverge. */

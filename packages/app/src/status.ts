@@ -8,7 +8,12 @@ export interface AppStatus {
   readonly version: number;
   /** Why the last migration has failed. The old version stays in force, and the leader tries again. */
   readonly upgradeError: string | undefined;
-  /** Only if the app replicates changes: the names of the applied migrations, in the order in which they ran. */
+  /**
+   * Only while the data has a log of calls from before 0.5.0: what keeps that from ending, and what to do about it. It
+   * is for people, and may be some seconds old.
+   */
+  readonly switchWaitsFor?: readonly string[];
+  /** The names of the applied migrations, in the order in which they ran. A log of calls has none. */
   readonly migrations?: readonly string[];
   /** The number of timers that have not fired. */
   readonly timers: number;
@@ -64,9 +69,11 @@ export interface AppReport extends AppStatus {
   readonly limits?: Readonly<Partial<Record<LimitName, Usage>>>;
   /** Set unless this node's clock agrees with a majority. */
   readonly clockProblem?: string;
+  /** Set while the log of calls has not ended. Of the limits, it names only those that this node has found. */
+  readonly switchProblem?: string;
   /** Why this node's code cannot serve a state that has a log of changes. */
   readonly buildProblem?: string;
-  /** Only if the state and this node's code replicate changes. Older builds do not report it. */
+  /** Only with a log of changes. Older builds do not report it. */
   readonly build?: BuildReport | undefined;
   /** Set if that problem needs no correction: a migration or the initial state is pending. */
   readonly isMigrating?: true;
@@ -97,6 +104,9 @@ export function combineStatus(a: AppStatus, b: AppStatus): AppStatus {
     name: a.name,
     version: Math.min(a.version, b.version),
     upgradeError: a.upgradeError ?? b.upgradeError,
+    ...((a.switchWaitsFor ?? b.switchWaitsFor) && {
+      switchWaitsFor: [...new Set([...(a.switchWaitsFor ?? []), ...(b.switchWaitsFor ?? [])])],
+    }),
     timers: a.timers + b.timers,
     effects: a.effects + b.effects,
     failures: a.failures + b.failures,
@@ -107,6 +117,7 @@ export function combineStatus(a: AppStatus, b: AppStatus): AppStatus {
 /** The report of several shards together. There must be at least one. */
 export function combineReports(reports: readonly AppReport[]): AppReport {
   const clockProblem = reports.find((report) => report.clockProblem !== undefined)?.clockProblem;
+  const switchProblem = reports.find((report) => report.switchProblem !== undefined)?.switchProblem;
   const uses = reports.flatMap(({ memory }) => memory ?? []);
   // The fullest comes last, and so replaces the others of its name.
   const limits = reports
@@ -121,6 +132,7 @@ export function combineReports(reports: readonly AppReport[]): AppReport {
     ...(uses.length > 0 && { memory: uses.reduce((sum, { used }) => ({ ...sum, used: sum.used + used })) }),
     ...(limits.length > 0 && { limits: Object.fromEntries(limits) }),
     ...(clockProblem !== undefined && { clockProblem }),
+    ...(switchProblem !== undefined && { switchProblem }),
   };
 }
 

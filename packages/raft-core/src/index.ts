@@ -186,7 +186,6 @@ export type {
   PendingStatus,
   DiskStatus,
   NodeStatus,
-  AppVersions,
   DivergenceStatus,
   ChangedSetting,
 } from './model/service.js';

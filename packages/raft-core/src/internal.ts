@@ -118,6 +118,7 @@ export { warnOnce } from './internal/warn-once.js';
 export type { EntrySlot, Evaluator } from './ports/evaluator.js';
 export type { ThreadCall, ThreadCaller, ThreadMethod, ThreadSender } from './ports/thread-call.js';
 export type { LeadershipControl, SuccessorPolicy } from './ports/leadership.js';
+export type { LogSwitch } from './ports/log-switch.js';
 export type { ErasureStep } from './model/service.js';
 export type { ErasureContext } from './ports/durable-state.js';
 export { entryName } from './model/entry-name.js';

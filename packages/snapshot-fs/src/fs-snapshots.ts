@@ -87,6 +87,13 @@ export class FsSnapshots implements SnapshotStore {
     return this.#run('creating', signal, () => this.#create(owner, name, signal));
   }
 
+  /** @internal */
+  locate(tag: SnapshotTag): string | undefined {
+    const named = parseSnapshotTag(tag);
+    const file = named && this.#layout.files(named.owner, named.name).committed;
+    return file && `the file ${file}, without its header ("tail -c +${HEADER_BYTES + 1} FILE > backup.lol")`;
+  }
+
   async *open(tag: SnapshotTag, options: OpenOptions = {}): AsyncGenerator<Uint8Array> {
     const { signal } = options;
     const resource = await this.#run('opening', signal, async () => {

@@ -75,6 +75,8 @@ describe('lint rules', () => {
       ['app/src/host', `import '../changes/deploy.js';\nimport './lead.js';`, ok],
       ['app/src/changes', `import '../host/replica.js';`, layering],
       ['app/src/changes', `export type Log = import('../old-log/call-log.js').CallLog;`, layering],
+      ['app/src/host', `import '../old-log/call-log.js';`, layering],
+      ['app/src/old-log', `import '../changes/deploy.js';\nimport './call-log.js';`, ok],
       ['app/src/state', `import '../define-app.js';`, layering],
       ['app/src/unlisted', `import '../errors.js';`, layering],
       ['app/src/host', `import '../unlisted/file.js';`, layering],

@@ -10,9 +10,9 @@ const SKIP_HELP = `
 Stop all members, and run this on each with the same index before you start any. If it is interrupted, run it again.
 With --checksum, a wrong group or index is refused. Without it, the member must have recorded that it stopped there.
 It also replaces the client's retries of the command, and the later reports of the comparison of replicas.
-If the entry fires a timer of a declared app, that timer is recorded as a failure.
-With replicate: 'changes', the timer fires again, and an entry that other changes follow is refused. Begin with the
-member that has the longest log, so that no later one refuses.
+If the entry fires a timer of a declared app, the timer fires again, and an entry that other changes follow is refused.
+Begin with the member that has the longest log, so that no later one refuses.
+In a log of calls from before 0.5.0, that timer is recorded as a failure.
 `;
 
 export function logCommand(calls: Calls): Command {

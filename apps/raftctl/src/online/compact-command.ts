@@ -1,5 +1,5 @@
 import { EXIT } from '@lolraft/cli';
-import { type AppVersions, RaftError, UnavailableError } from '@lolraft/raft-core';
+import { RaftError, UnavailableError } from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
 import { awaitArchivedLog, hasArchivedLog } from './archived-log.js';
@@ -37,7 +37,6 @@ async function requireArchivedLog(call: OnlineCall): Promise<void> {
 }
 
 async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFlags): Promise<number> {
-  const versions: AppVersions[] = [];
   if (erases)
     call.terminal.note('raftctl: waiting until clients have acknowledged their responses, for about a minute');
   const resultOfLeader = erases ? await prepareLeaders(call) : undefined;
@@ -56,8 +55,6 @@ async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFl
           if (!erases || result?.isFailure === true)
             await client.compactLog(address, { timeout: call.namedTimeout ?? SNAPSHOT_TIMEOUT_MS });
           results.push(result, prepared);
-          const { appVersions } = await client.status(address);
-          if (appVersions !== undefined) versions.push(appVersions);
           return [];
         });
     } catch (error) {
@@ -73,21 +70,17 @@ async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFl
   const archiveProblem = guardsArchive ? await awaitArchivedLog(call) : undefined;
   const notErased = erases ? nodes.filter(({ erased }) => !erased).map(({ id }) => id) : [];
   const isComplete = nodes.every(({ error }) => error === undefined);
-  const oldest = isComplete && versions.length > 0 ? Math.min(...versions.map((each) => each.oldestNeeded)) : undefined;
   call.show(
     () => [
       ...nodes.map(describe),
       ...(notErased.length === 0
         ? []
         : [`deleted data may remain on ${notErased.join(', ')}: remove the cause, and repeat the command`]),
-      ...(oldest === undefined
-        ? []
-        : [`the app's code must keep the versions from ${oldest} on, and those of your backups`]),
       ...(archiveProblem === undefined
         ? []
         : [`restart no node until "raftctl status" shows a current backup, or it may get a gap: ${archiveProblem}`]),
     ],
-    () => ({ nodes, oldestVersionNeeded: oldest, archiveProblem }),
+    () => ({ nodes, archiveProblem }),
   );
   const hasFailed = !isComplete || archiveProblem !== undefined || nodes.some(({ remains }) => remains?.isFailure);
   return hasFailed ? EXIT.failed : EXIT.ok;
@@ -95,7 +88,7 @@ async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFl
 
 export function compactCommand(calls: Calls): Command {
   const command = new Command('compact')
-    .description('make each node drop its log and erase deleted data; the app can then drop old versions')
+    .description('make each node drop its log and erase deleted data, also its backup for a rollback to 0.4.0')
     .option('--no-erase', 'only take a snapshot and drop the log, which is faster and pauses no calls')
     .option('--accept-gap', 'do not wait until the archive has the log; a restart may then leave a gap in it');
   return command.action(calls.online((call: OnlineCall) => compact(call, command.opts<CompactFlags>())));

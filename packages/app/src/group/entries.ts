@@ -91,7 +91,7 @@ export class Entries {
     let refusal: Extract<Operation, { type: 'command' }>['refusal'];
     try {
       if (this.#isPrivate(name) && this.#deps.machine.mode !== 'changes')
-        throw versionPending(`the private input of ${name} waits until the cluster replicates changes`);
+        throw versionPending(`the private input of ${name} waits until the log of calls has ended`);
       const checked = admit();
       if (checked !== undefined)
         return this.#stamp({ type: 'command', name, version: app.version, key, data, idempotency, trace }, checked);

@@ -1,5 +1,5 @@
-// An app runs in one of three modes: as a class app, with a log of calls, or with a log of changes. The replicated
-// state says which, and an entry may change that. Each mode is one object, and the rest of a replica only calls it.
+// An app has a log of changes. Data from before 0.5.0 may first pass through two other modes: a class app, and a log of
+// calls. The replicated state says which is in force. Each is one object, and the rest of a replica only calls it.
 import type { MaybePromise, RaftApp } from '@lolraft/raft-core';
 import type { Request } from '../machine/messages.js';
 import type { Task, Tasks } from '../machine/tasks.js';
@@ -42,7 +42,7 @@ export interface Mode extends EntryRules {
   prepare(request: Request, input: string): Uint8Array;
   /** Returns the encoded result. @throws {RaftError} */
   query(request: Request, input: string, options: QueryOptions): MaybePromise<string>;
-  status(): Pick<AppStatus, 'version' | 'upgradeError' | 'migrations'>;
+  status(): Pick<AppStatus, 'version' | 'upgradeError' | 'migrations' | 'switchWaitsFor'>;
   /** What operators see beyond the status. It replaces the replica's own fields. */
   report?(): Partial<AppReport>;
   /** The names of the commands that callers may use. */

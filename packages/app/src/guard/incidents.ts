@@ -72,6 +72,8 @@ const RUNNING_CALL_FILE = 'running-call.json';
  * reason forgets all.
  */
 export class Incidents {
+  /** The folder of the app. */
+  readonly folder: string | undefined;
   readonly file: string | undefined;
   /** Those of earlier processes. Undefined before `load`. */
   earlier: readonly Incident[] | undefined;
@@ -81,7 +83,8 @@ export class Incidents {
   /** @param log that of the node, and not of one group. */
   constructor(folder: string | undefined, log?: (line: string) => void) {
     this.#log = log;
-    this.file = typeof folder === 'string' && folder !== '' ? path.resolve(folder, RUNNING_CALL_FILE) : undefined;
+    this.folder = typeof folder === 'string' && folder !== '' ? path.resolve(folder) : undefined;
+    this.file = this.folder && path.join(this.folder, RUNNING_CALL_FILE);
   }
 
   /** What the file has. The last one is the call during which the process has ended. */

@@ -148,6 +148,6 @@ function warn(error: unknown): void {
 }
 
 /** The milliseconds that a call gets beyond its limit, because V8 may collect the whole heap during any call. */
-function collectionTime(heapBytes: number): number {
+export function collectionTime(heapBytes: number): number {
   return Math.min(Math.max(0, heapBytes - SMALL_HEAP) * COLLECTION_TIME, STUCK_GRACE / 2);
 }

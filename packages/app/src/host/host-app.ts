@@ -41,7 +41,7 @@ export interface SqliteOptions {
   readonly allowSql?: boolean | undefined;
   /**
    * The folder of the app's files, `state/GROUP` in the node's data directory. SQLite needs it. Without it, a node
-   * does not remember the call that has ended its process.
+   * does not remember the call that has ended its process, nor those that keep a log of calls from ending.
    */
   readonly folder?: string | undefined;
 }

@@ -25,6 +25,8 @@ export interface StateTransaction {
   readonly state: unknown;
   /** Keeps the changes. Returns the new state if that is in memory. A throw fails the command. */
   commit(): StoredState | undefined;
+  /** For a database, in a log of calls: the bytes that a log of changes would need for the statements so far. */
+  readonly statementBytes?: (() => number) | undefined;
   /** Drops changes that are not committed. A throw is a failure of this node, and never becomes a response. */
   end(): void;
 }

@@ -20,6 +20,11 @@ export function memoryLimitOf(heapBytes: number): number {
   return Math.floor(Math.max(heapBytes - PROCESS_BYTES, heapBytes / 4) / COPIES);
 }
 
+/** The heap in which a state of that many bytes stays below the warning. */
+export function heapBytesFor(stateBytes: number): number {
+  return PROCESS_BYTES + (COPIES * stateBytes) / WARNING_FRACTION;
+}
+
 /** An estimate. It takes constant time for each table. */
 export function heapBytesOfState({ fields, tables }: Contents['state']): number {
   let bytes = FIELD_BYTES * fields.length;

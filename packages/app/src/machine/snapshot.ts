@@ -55,7 +55,7 @@ export interface Meta {
   /** If set, idempotency keys expire by it, store no unexpected failure, and accept a JSON copy of their input. */
   readonly keyClock?: KeyClock | undefined;
 
-  // Only an app that replicates changes has the fields below.
+  // Only a log of changes has the fields below.
 
   /** The term and index of the last entry that has changed the state. Changes apply only if they name it. */
   readonly base?: string | undefined;
@@ -68,6 +68,8 @@ export interface Meta {
    * migration must first give all replicas the leader's.
    */
   readonly fieldsMayDiffer?: true | undefined;
+  /** The index of `beginChanges`. Each node drops its log up to there. */
+  readonly callsEndedAt?: number | undefined;
 }
 
 export const NO_META: Meta = { now: 0, sequence: 0 };
@@ -125,6 +127,7 @@ export function writeSnapshot(
     sequence,
     keyClock,
     ...changesMeta(meta),
+    callsEndedAt: meta.callsEndedAt,
     fields: fields.encoded,
     tables: [...tables.keys()],
   };

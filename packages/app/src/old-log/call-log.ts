@@ -59,6 +59,8 @@ export interface CallsMachine extends ReplicatedState {
 export class CallLog implements Commands {
   /** Whether this node has loaded or applied any data of a class app. */
   hasClassData = false;
+  /** The last pause that this process has applied, with a digest of the state in memory and the tasks at that entry. */
+  lastPause: { readonly index: number; readonly digest: string } | undefined;
   readonly #machine: ReplicatedState;
   readonly #runner: CallRunner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
@@ -90,7 +92,7 @@ export class CallLog implements Commands {
     await hosted?.app.install(classData);
     this.#class = hosted;
     this.hasClassData = classData !== undefined;
-    this.#migration = undefined;
+    this.#migration = this.lastPause = undefined;
   }
 
   /** The state is a database, so no class app is in force. */
@@ -131,15 +133,17 @@ export class CallLog implements Commands {
     switch (entry.type) {
       case 'pause':
         if (meta.pausedFor === undefined && entry.target.version > (meta.manifest?.version ?? 0))
-          this.#machine.meta = { ...meta, pausedFor: entry.target, pause: newPause(entry.target, info) };
+          this.#pause(entry.target, info);
         return undefined;
       case 'trial':
         if (meta.pause !== undefined)
           this.#machine.meta = { ...meta, pause: { ...meta.pause, trials: meta.pause.trials + 1 } };
         return undefined;
       case 'beginChanges':
-        if (this.mayEnd && entry.target.version === (meta.manifest?.version ?? NaN) + 1)
+        if (this.mayEnd && entry.pause === meta.pause?.index && entry.target.version - 1 === meta.manifest?.version) {
+          this.#machine.meta = { ...meta, callsEndedAt: info.index };
           this.#beginChanges(entry.target, entry.migrations);
+        }
         return undefined;
       case 'splitFields':
         return this.#splitFields();
@@ -243,6 +247,12 @@ export class CallLog implements Commands {
     this.#class = undefined;
   }
 
+  #pause(target: Manifest, info: CommandInfo): void {
+    const { meta, digest } = this.#machine;
+    this.#machine.meta = { ...meta, pausedFor: target, pause: newPause(target, info) };
+    this.lastPause = { index: info.index, digest: `${digest} ${meta.sequence}` };
+  }
+
   #endPause(upgradeFailure: UpgradeFailure | undefined): void {
     this.#machine.meta = { ...this.#machine.meta, pausedFor: undefined, pause: undefined, upgradeFailure };
     this.#migration = undefined;
@@ -269,7 +279,8 @@ export class CallLog implements Commands {
   /** Whether `beginChanges` would take effect. It depends only on the log. */
   get mayEnd(): boolean {
     const { meta, tasks, isMoving } = this.#machine;
-    return meta.pausedFor === undefined && !isMoving && tasks.newerKeys.size === 0;
+    const isMigrating = meta.pausedFor !== undefined && meta.pausedFor.replicate !== 'changes';
+    return !isMigrating && !isMoving && tasks.newerKeys.size === 0;
   }
 
   /** The last entry of a log of calls. It keeps the state as it is. */

@@ -3,17 +3,18 @@ import type { DeclaredApp } from '../declaration.js';
 import { migrating, unknownFunction, VERSION_PENDING, versionPending } from '../errors.js';
 import type { FirstEntry } from '../group/entries.js';
 import type { Leader } from '../group/leader.js';
-import type { Description } from '../group/members.js';
 import type { Mode, ModeDeps } from '../group/mode.js';
 import type { QueryOptions } from '../group/queries.js';
 import type { InitialState, Operation, Request } from '../machine/messages.js';
 import type { Task } from '../machine/tasks.js';
 import { changedCommands, type Manifest } from '../manifest.js';
+import type { AppReport } from '../status.js';
 import type { CallsMachine } from './call-log.js';
 import { encodeInitialState } from './initial-state.js';
+import { SwitchMember, type SwitchMemberDeps } from './switch-member.js';
 import { Upgrader, warnOfOtherMigration } from './upgrade.js';
 
-interface CallsDeps extends ModeDeps<CallsMachine> {
+interface CallsDeps extends ModeDeps<CallsMachine>, SwitchMemberDeps {
   readonly workers: { readonly handles: (task: Task) => boolean };
   /** The start of this replica, in milliseconds since 1970. */
   readonly startedAt: number;
@@ -23,12 +24,14 @@ interface CallsDeps extends ModeDeps<CallsMachine> {
 export class CallsMode implements Mode {
   readonly mayRun = true;
   readonly upgrader = new Upgrader();
+  readonly switch: SwitchMember;
   readonly #deps: CallsDeps;
   #initialState: InitialState | null | undefined;
   #hasCheckedSource = false;
 
   constructor(deps: CallsDeps) {
     this.#deps = deps;
+    this.switch = new SwitchMember(deps);
   }
 
   get wantsSplit(): boolean {
@@ -84,16 +87,21 @@ export class CallsMode implements Mode {
 
   status(): ReturnType<Mode['status']> {
     const { meta, latest } = this.#deps.machine;
-    return { version: meta.manifest?.version ?? latest.app.version, upgradeError: meta.upgradeFailure?.error };
+    const switchWaitsFor = this.switch.waitsFor();
+    return {
+      version: meta.manifest?.version ?? latest.app.version,
+      upgradeError: meta.upgradeFailure?.error,
+      ...(switchWaitsFor && { switchWaitsFor }),
+    };
   }
 
   commands(): readonly string[] {
     return this.#deps.machine.meta.manifest?.commands ?? Object.keys(this.#app.commands).sort();
   }
 
-  /** What the other members learn of this node, in any mode. */
-  describe(): Pick<Description, 'endsCalls'> {
-    return { endsCalls: this.#deps.machine.code.keepsCalls === true ? undefined : true };
+  report(): Partial<AppReport> {
+    const switchProblem = this.switch.problem();
+    return switchProblem === undefined ? {} : { switchProblem };
   }
 
   applied(): void {
@@ -119,8 +127,8 @@ export class CallsMode implements Mode {
     if (changed.length > 0)
       log(
         `this node runs version ${rules.app.version} with another source text of ${changed.join(', ')} ` +
-          'than the cluster has recorded. If a command behaves differently, go back and declare a new version: ' +
-          'the nodes would differ',
+          'than the cluster has recorded. If a command behaves differently, the nodes differ until the log of calls ' +
+          'has ended',
       );
   }
 }

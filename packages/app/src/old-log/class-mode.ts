@@ -3,6 +3,7 @@ import { versionPending } from '../errors.js';
 import type { FirstEntry } from '../group/entries.js';
 import type { Leader } from '../group/leader.js';
 import type { Mode } from '../group/mode.js';
+import type { AppReport } from '../status.js';
 import type { CallsMachine } from './call-log.js';
 import type { CallsMode } from './calls-mode.js';
 
@@ -49,7 +50,12 @@ export class ClassMode implements Mode {
 
   /** The log of a class app cannot record a failed migration, so this node's own error counts too. */
   status(): ReturnType<Mode['status']> {
-    return { version: 0, upgradeError: this.#next.status().upgradeError ?? this.#next.upgrader.classError };
+    const next = this.#next.status();
+    return { ...next, version: 0, upgradeError: next.upgradeError ?? this.#next.upgrader.classError };
+  }
+
+  report(): Partial<AppReport> {
+    return this.#next.report();
   }
 
   commands(): readonly string[] {

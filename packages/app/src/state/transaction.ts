@@ -19,6 +19,8 @@ import type { RowTree } from './tree.js';
  */
 export class Transaction {
   readonly state: FieldValues;
+  /** What `commit` has stored. */
+  committed: StateChanges | undefined;
   readonly #stored: StoredState;
   readonly #access: Access;
   readonly #values = new Map<Part, FieldValues>();
@@ -117,7 +119,7 @@ export class Transaction {
    * @throws {AppError} `INVALID_VALUE`. Nothing has changed then.
    */
   commit(): StoredState {
-    return storeChanges(this.#stored, this.changes());
+    return storeChanges(this.#stored, (this.committed = this.changes()));
   }
 
   /** What `commit` would store. @throws {AppError} `INVALID_VALUE` */

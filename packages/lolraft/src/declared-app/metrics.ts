@@ -32,7 +32,7 @@ const METRICS: readonly AppMetric[] = [
   { name: 'lol_app_version', help: 'The version of the app that is in force.', read: ({ report }) => report.version },
   {
     name: 'lol_app_migrations',
-    help: "Applied migrations of an app with replicate: 'changes'. Its version does not change with a deploy.",
+    help: 'Applied migrations of the app. Its version does not change with a deploy.',
     read: ({ report }) => report.migrations?.length ?? 0,
   },
   {
@@ -99,7 +99,7 @@ const METRICS: readonly AppMetric[] = [
   },
   {
     name: 'lol_app_memory_limit_bytes',
-    help: "What they can safely take. From there on, an app with replicate: 'changes' refuses to grow.",
+    help: 'What they can safely take. From there on, the app refuses to grow.',
     unit: 'bytes',
     read: ({ report }) => report.memory?.limit ?? [],
   },

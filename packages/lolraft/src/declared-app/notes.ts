@@ -54,6 +54,7 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
     { name: 'migration', problem: () => (hasFailed(statusOf()) ? migration() : undefined) },
     { name: 'tasks', problem: () => waiting(statusOf()) ?? (statusOf().failures === 0 ? undefined : tasks) },
     { name: 'sqlite', problem: () => (new Set(Object.values(statusOf().sqlite ?? {})).size > 1 ? mix : undefined) },
+    { name: 'switch', problem: () => local.localReport().switchProblem },
     { name: 'clock', problem: () => local.localReport().clockProblem },
   ].map((check) => ({ ...check, kind: check.name }));
   return [...warnings, limitCheck(local, 'memory'), limitCheck(local, 'limit')];

@@ -13,7 +13,7 @@
  * 1. A history has one log. Only applied entries are uploaded, and those are equal on all nodes. Before a node adds
  *    any, it compares the end of the history with its own log. So two leaders may overlap, and need no lock.
  * 2. Each upload continues the previous one. If the entries between are lost, that is a gap: the leader reports it, and
- *    takes a backup. `raftctl compact` waits for the upload, so that it causes none.
+ *    takes a backup. `raftctl compact` and the end of a log of calls wait for the upload, so that they cause none.
  * 3. The newest verified backup and the log after it are never deleted. Other objects are deleted only after their
  *    replacement was read back.
  * 4. The code that runs can restore the latest state. So a backup follows a new version, a `keep`, and a restart after
@@ -35,7 +35,7 @@ import { MemberCheck } from './member-check.js';
 import type { BackupSchedule } from './options.js';
 import type { Origin } from './origin.js';
 import { historyOf } from './own-history.js';
-import { SHARDS } from './parts.js';
+import { lastSegments, listBackups, SHARDS } from './parts.js';
 import type { RecordOptions } from './record-writer.js';
 import { ReplayStart } from './replay-start.js';
 import { ArchiveReport } from './report.js';
@@ -115,6 +115,23 @@ export class Archiver {
     host.backupStatus = () => this.report.status();
     this.#timer = setInterval(() => this.#update(host, origin), POLL_INTERVAL).unref();
   }
+
+  /** See `RaftHost.isArchived`. Any member may ask. The log continues as in `LogUpload.open`. */
+  readonly isArchived = async (group: string, index: number): Promise<boolean> => {
+    const { archive, app, log } = this.#options;
+    if (group !== this.#options.group || app.saveShards !== undefined) return true;
+    const member = this.#member;
+    const history = member?.check.history;
+    if (member === undefined || history === undefined) return false;
+    try {
+      const [segment] = await lastSegments(archive, history, 1, member.stop.signal);
+      const last = segment ?? (await listBackups(archive, history, member.stop.signal))[0];
+      return last !== undefined && last.index >= index;
+    } catch (err) {
+      log.debug({ err }, 'the archive cannot be listed');
+      return false;
+    }
+  };
 
   get #group(): RaftGroup | undefined {
     return this.#host?.groups.get(this.#options.group as RaftGroup['id']);

@@ -23,9 +23,9 @@ interface View {
 }
 
 /**
- * Backs up the very state at which an app begins to replicate changes. An ordinary backup follows some entries later,
+ * Backs up the very state at which an app's log of calls ends. An ordinary backup follows some entries later,
  * and a restore to those would need the code that has logged calls. Each node keeps a view until the archive has
- * one, because the move is part of a deploy, in which any node may stop.
+ * one, because the switch is part of a deploy, in which any node may stop.
  */
 export class SwitchBackup {
   readonly #app: AppParts;
@@ -80,7 +80,7 @@ export class SwitchBackup {
     if (this.#view === undefined) return;
     const { archive, group, history, signal } = deps;
     const { backup, time, isOfLeader } = this.#view;
-    // A node that catches up may apply an old move, whose backup would get a wrong date.
+    // A node that catches up may apply an old switch, whose backup would get a wrong date.
     const isOld = group.log.lastTime - time > MAX_WAIT;
     try {
       const stored = isOfLeader && mayStore ? [] : await listBackups(archive, history, signal);
@@ -121,7 +121,7 @@ export class SwitchBackup {
   #warn(err: unknown): void {
     this.#log.warn(
       { err },
-      'this node has not backed up the move to a log of changes: points up to the next backup may need previous',
+      'this node has not backed up the end of the log of calls: points up to the next backup need the code that wrote it',
     );
   }
 }

@@ -172,6 +172,8 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       services: (starting) => {
         // A peer may be refused, or a group may stop, before the start resolves.
         logNode(starting, groupId(group), placed !== undefined, log);
+        // The app may want to drop its log before the archiver has started.
+        starting.isArchived = archiver?.isArchived;
         // The host reports only notes to `raftctl status` and to the other nodes.
         monitoring.notes.push(...(app.notes ?? []), ...(app.readiness ?? []));
         monitoring.readiness.push(...(app.readiness ?? []));

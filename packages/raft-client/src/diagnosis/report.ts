@@ -29,7 +29,7 @@ export interface AppOverview {
   readonly name: string;
   /** The version in force. */
   readonly version: number;
-  /** The applied ones, if the app replicates changes. Its versions mean nothing then. */
+  /** The applied ones, once the app logs changes. Its versions mean nothing then. */
   readonly migrations?: readonly string[] | undefined;
   /** The version of each member's code, by its id. */
   readonly members: Readonly<Record<string, number>>;

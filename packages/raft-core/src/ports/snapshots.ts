@@ -117,6 +117,9 @@ export interface SnapshotStore {
   /** Lists each complete or partial resource of `owner` once, in any order. May list active writes as partial. */
   list(owner: SnapshotOwner): AsyncIterable<ListedSnapshot>;
 
+  /** @internal Tells an operator where a resource is, and how to get its bytes. */
+  locate?(tag: SnapshotTag): string | undefined;
+
   /** Ends pending operations, suspends open writers and releases everything. Idempotent. */
   close(): Promise<void>;
 }

@@ -7443,9 +7443,6 @@ export namespace lol {
             /** Absent unless the replica on this node differs from others, or from its own log. */
             divergence?: (lol.v1.DivergenceStatus.$Properties|null);
 
-            /** Only for a declared app whose code has previous versions. */
-            appVersions?: (lol.v1.AppVersions.$Properties|null);
-
             /** The failed checks of the host; at most 256. */
             problems: lol.v1.HostProblem.$Properties[];
 
@@ -7458,7 +7455,7 @@ export namespace lol {
             /** Whether the node passes its readiness checks. Absent if it does not report that. */
             ready?: (boolean|null);
 
-            /** Only for an app that replicates changes. */
+            /** Only for a declared app that logs changes. */
             lastMigration?: (lol.v1.LastMigration.$Properties|null);
 
             /**
@@ -7566,9 +7563,6 @@ export namespace lol {
                 /** Absent unless the replica on this node differs from others, or from its own log. */
                 divergence?: (lol.v1.DivergenceStatus.$Properties|null);
 
-                /** Only for a declared app whose code has previous versions. */
-                appVersions?: (lol.v1.AppVersions.$Properties|null);
-
                 /** The failed checks of the host; at most 256. */
                 problems?: (lol.v1.HostProblem.$Properties[]|null);
 
@@ -7581,7 +7575,7 @@ export namespace lol {
                 /** Whether the node passes its readiness checks. Absent if it does not report that. */
                 ready?: (boolean|null);
 
-                /** Only for an app that replicates changes. */
+                /** Only for a declared app that logs changes. */
                 lastMigration?: (lol.v1.LastMigration.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
@@ -7617,7 +7611,6 @@ export namespace lol {
               disk?: lol.v1.DiskStatus.$Shape|null;
               settings?: lol.v1.Setting.$Shape[]|null;
               divergence?: lol.v1.DivergenceStatus.$Shape|null;
-              appVersions?: lol.v1.AppVersions.$Shape|null;
               problems?: lol.v1.HostProblem.$Shape[]|null;
               date?: number|null;
               backup?: lol.v1.BackupStatus.$Shape|null;
@@ -7826,69 +7819,6 @@ export namespace lol {
 
             /** Shape of a BackupStatus. */
             type $Shape = lol.v1.BackupStatus.$Properties;
-        }
-
-        /**
-         * Properties of an AppVersions.
-         * @deprecated Use lol.v1.AppVersions.$Properties instead.
-         */
-        interface IAppVersions extends lol.v1.AppVersions.$Properties {
-        }
-
-        /** Represents an AppVersions. */
-        class AppVersions {
-
-            /**
-             * Constructs a new AppVersions.
-             * @param [properties] Properties to set
-             */
-            constructor(properties?: lol.v1.AppVersions.$Properties);
-
-            /** Unknown fields preserved while decoding when enabled */
-            $unknowns?: Uint8Array[];
-
-            /** AppVersions inForce. */
-            inForce: number;
-
-            /** The oldest version that the snapshot and log of this node may need. */
-            oldestNeeded: number;
-
-            /**
-             * Encodes the specified AppVersions message. Does not implicitly {@link lol.v1.AppVersions.verify|verify} messages.
-             * @param message AppVersions message or plain object to encode
-             * @param [writer] Writer to encode to
-             * @returns Writer
-             */
-            static encode(message: lol.v1.AppVersions.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-            /**
-             * Decodes an AppVersions message from the specified reader or buffer.
-             * @param reader Reader or buffer to decode from
-             * @param [length] Message length if known beforehand
-             * @returns {lol.v1.AppVersions & lol.v1.AppVersions.$Shape} AppVersions
-             * @throws {Error} If the payload is not a reader or valid buffer
-             * @throws {$protobuf.util.ProtocolError} If required fields are missing
-             */
-            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.AppVersions & lol.v1.AppVersions.$Shape;
-        }
-
-        namespace AppVersions {
-
-            /** Properties of an AppVersions. */
-            interface $Properties {
-
-                /** AppVersions inForce */
-                inForce?: (number|null);
-
-                /** The oldest version that the snapshot and log of this node may need. */
-                oldestNeeded?: (number|null);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-            }
-
-            /** Shape of an AppVersions. */
-            type $Shape = lol.v1.AppVersions.$Properties;
         }
 
         /**

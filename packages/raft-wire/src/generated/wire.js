@@ -3219,7 +3219,6 @@ class lol_v1_NodeStatus {
     this.disk = null;
     this.settings = [];
     this.divergence = null;
-    this.appVersions = null;
     this.problems = [];
     this.date = null;
     this.backup = null;
@@ -3257,7 +3256,6 @@ class lol_v1_NodeStatus {
     if ((v = m.disk) != null) lol_v1_DiskStatus.encode(v, w.uint32(202).fork(), depth + 1).ldelim();
     if ((v = m.settings) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_Setting.encode(v[i], w.uint32(210).fork(), depth + 1).ldelim();
     if ((v = m.divergence) != null) lol_v1_DivergenceStatus.encode(v, w.uint32(218).fork(), depth + 1).ldelim();
-    if ((v = m.appVersions) != null) lol_v1_AppVersions.encode(v, w.uint32(226).fork(), depth + 1).ldelim();
     if ((v = m.problems) != null && v.length) for (let i = 0; i < v.length; i++) lol_v1_HostProblem.encode(v[i], w.uint32(234).fork(), depth + 1).ldelim();
     if ((v = m.date) != null) w.uint32(241).double(v);
     if ((v = m.backup) != null) lol_v1_BackupStatus.encode(v, w.uint32(250).fork(), depth + 1).ldelim();
@@ -3298,7 +3296,6 @@ class lol_v1_NodeStatus {
         case 202: m.disk = lol_v1_DiskStatus.decode(r, r.size(), depth + 1, m.disk); break;
         case 210: m.settings.push(lol_v1_Setting.decode(r, r.size(), depth + 1)); break;
         case 218: m.divergence = lol_v1_DivergenceStatus.decode(r, r.size(), depth + 1, m.divergence); break;
-        case 226: m.appVersions = lol_v1_AppVersions.decode(r, r.size(), depth + 1, m.appVersions); break;
         case 234: m.problems.push(lol_v1_HostProblem.decode(r, r.size(), depth + 1)); break;
         case 241: m.date = r.double(); break;
         case 250: m.backup = lol_v1_BackupStatus.decode(r, r.size(), depth + 1, m.backup); break;
@@ -3397,35 +3394,6 @@ class lol_v1_BackupStatus {
       const tag = r.tag();
       switch (tag) {
         case 9: m.age = r.double(); break;
-        default: r.skipType(tag & 7, depth, tag >>> 3);
-      }
-    }
-    r.len = outer;
-    return m;
-  }
-}
-
-class lol_v1_AppVersions {
-  constructor(properties) {
-    this.inForce = 0;
-    this.oldestNeeded = 0;
-    if (properties) $assign(this, properties);
-  }
-  static encode(m, w = $Writer.create(), depth = 0) {
-    $checkDepth(depth);
-    let v;
-    if ((v = m.inForce) != null && v !== 0) w.uint32(8).uint64(v);
-    if ((v = m.oldestNeeded) != null && v !== 0) w.uint32(16).uint64(v);
-    return w;
-  }
-  static decode(r, length, depth = 0, before) {
-    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
-    const outer = $enter(r, length, depth), m = before ?? new lol_v1_AppVersions();
-    while (r.pos < r.len) {
-      const tag = r.tag();
-      switch (tag) {
-        case 8: m.inForce = r.uint64(); break;
-        case 16: m.oldestNeeded = r.uint64(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3943,7 +3911,6 @@ const lol_v1 = {
   LastMigration: lol_v1_LastMigration,
   HostProblem: lol_v1_HostProblem,
   BackupStatus: lol_v1_BackupStatus,
-  AppVersions: lol_v1_AppVersions,
   DivergenceStatus: lol_v1_DivergenceStatus,
   VersionRange: lol_v1_VersionRange,
   BuildStatus: lol_v1_BuildStatus,

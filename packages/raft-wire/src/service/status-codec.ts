@@ -1,5 +1,5 @@
 import { scalars } from '@lolraft/proto-kit/internal';
-import type { AppVersions, DivergenceStatus, NodeStatus, PeerStatus, Role, SnapshotStatus } from '@lolraft/raft-core';
+import type { DivergenceStatus, NodeStatus, PeerStatus, Role, SnapshotStatus } from '@lolraft/raft-core';
 import { clusterId, groupId, ProtocolError, storeId } from '@lolraft/raft-core/client/internal';
 import { bounded, measured, present } from '../protobuf/check.js';
 import { proto } from '../protobuf/generated.js';
@@ -65,7 +65,6 @@ export function statusToProto(status: NodeStatus): proto.NodeStatus.$Properties 
     membership: membershipToProto(status.membership),
     ...reportToProto(status),
     ...conditionToProto(status),
-    appVersions: status.appVersions ?? null,
     divergence: divergence ? { ...divergence, message: cutText(divergence.message, MAX_FAILURE_BYTES) } : null,
   };
 }
@@ -143,14 +142,8 @@ export function statusFromProto(message: proto.NodeStatus.$Properties | null | u
     membership: membershipFromProto(m.membership),
     ...reportFromProto(m),
     ...conditionFromProto(m),
-    ...(m.appVersions ? { appVersions: appVersionsFromProto(m.appVersions) } : undefined),
     ...(m.divergence ? { divergence: divergenceFromProto(m.divergence) } : undefined),
   };
-}
-
-function appVersionsFromProto(m: proto.AppVersions.$Properties): AppVersions {
-  const { inForce, oldestNeeded } = scalars(m);
-  return { inForce, oldestNeeded };
 }
 
 function divergenceFromProto(m: proto.DivergenceStatus.$Properties): DivergenceStatus {

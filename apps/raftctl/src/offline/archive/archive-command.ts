@@ -8,7 +8,7 @@ The URL of a bucket may end with ?endpoint=URL&region=NAME&pathStyle=true. Crede
 
 const LOG_HELP = `
 To undo a command and all after it, give its index to "raftctl init --from LOCATION --before INDEX".
-With replicate: 'changes', --grep "(migration)" finds the migrations, and "(no effect)" marks entries that did nothing.
+For a declared app, --grep "(migration)" finds the migrations, and "(no effect)" marks entries that did nothing.
 Only the commands of a declared app have an exact date. The others have the date at which they were applied, or later.
 Of an app that is not declared and not kvs, such as lock, it shows only the text within each command.
 Exit codes: 0 done; 1 if entries are missing or damaged. The others are still shown.

@@ -45,9 +45,9 @@ Examples:
 
 const LOG_HELP = `
 The newest command comes last. The log reaches back to its last compaction. A failed command has its code.
-With a log of calls, the leader knows only the failures that it has applied since its start.
-It has the input of a timer only if the command has a schema.
-With replicate: 'changes', it omits long and private inputs, and lists migrations under the name "(migration)".
+It omits long and private inputs, and has the input of a timer only if the command has a schema.
+It lists migrations under the name "(migration)".
+Of a log of calls from before 0.5.0, the leader knows only the failures that it has applied since its start.
 On shards, the commands of all groups are merged by date, unless --group names one.
 
 Examples:
@@ -60,8 +60,8 @@ const SQL_HELP = `
 It needs an app in SQLite, and nodes with the option allowSql. Without --write, it runs one SELECT at the leader, until
 --timeout or Ctrl-C. The table cuts long values; --json has them whole.
 
-With --write, which needs replicate: 'changes', it shows how many rows would change, and asks. It then commits all
-statements as one command, unless that number has changed. "raftctl app log" lists it under the name "(sql)".
+With --write, it shows how many rows would change, and asks. It then commits all statements as one command,
+unless that number has changed. "raftctl app log" lists it under the name "(sql)".
 
 Examples:
   raftctl app sql 'SELECT id, email FROM users LIMIT 10'
@@ -73,7 +73,8 @@ const EXPORT_HELP = `
 It needs the packages @lolraft/app-sqlite and, before Node 22, better-sqlite3: run it in the folder of your app.
 The file has the schema and the rows, without timers and effects. A state in memory gives a table for each Table, and
 _fields for the rest, with the columns key and value. A value is JSON, as in "raftctl app --help".
-With replicate: 'changes', any point of an archive can be exported. Its temporary files lie beside the new file.
+Any point of an archive can be exported, except within a log of calls from before 0.5.0. The temporary files lie
+beside the new file.
 
 Examples:
   raftctl app export shop.db

@@ -45,7 +45,6 @@ export function statusTable({ answers, best }: Survey): string {
     table([[...HEADER, ...columns.map(([title]) => title), 'NOTE'], ...rows]),
     ...notesAt(undefined, problems).map(printable),
     ...(membership === undefined ? [] : membershipLines(membership)),
-    ...appVersionLines(answers),
     ...(best === undefined ? [] : peerLines(best)),
   ].join('\n');
 }
@@ -55,18 +54,6 @@ function notesAt(endpoint: string | undefined, problems: readonly Problem[]): st
   // An old copy explains the other problems, such as why the node is down.
   const oldCopy = own.filter(({ kind }) => kind === 'oldCopy');
   return [...new Set((oldCopy.length > 0 ? oldCopy : own).flatMap(({ note }) => note ?? []))];
-}
-
-/** Which versions of a declared app the code must have. A node that does not respond may need more. */
-function appVersionLines(responses: readonly NodeResponse[]): string[] {
-  const versions = responses.flatMap((each) => ('status' in each && each.status.appVersions) || []);
-  if (versions.length === 0) return [];
-  const inForce = Math.max(...versions.map((each) => each.inForce));
-  const oldest = Math.min(...versions.map((each) => each.oldestNeeded));
-  let needed = `the code must keep the versions from ${oldest} on`;
-  if (versions.length < responses.length) needed = 'drop no version, because some nodes run other code or are down';
-  else if (oldest < inForce) needed += ', until "raftctl compact"';
-  return [`version ${inForce} of the app is in force in this group: ${needed}`];
 }
 
 function row(response: NodeResponse, membership: MembershipStatus | undefined): string[] {

@@ -83,6 +83,11 @@ export class CheckWriter {
     } else if (scan === undefined || !this.#report([scan], Infinity)) this.#markIfDue(isLeaving);
   }
 
+  /** A mark that is needed now does not wait for `checkInterval`. */
+  skipInterval(): void {
+    this.#neededAt = -Infinity;
+  }
+
   /** Whether `time` has come. If not, `update` runs again then. */
   #hasReached(time: number): boolean {
     if (this.#deps.host.now() >= time) return true;

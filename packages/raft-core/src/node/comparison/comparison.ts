@@ -150,6 +150,11 @@ export class Comparison {
     return Math.min(this.results.firstCommand, this.results.round?.firstCommand ?? Infinity);
   }
 
+  /** Whether the state has been that of the majority since the start. */
+  get hasAgreed(): boolean {
+    return this.#stateAgreedAt > 0;
+  }
+
   get #isOn(): boolean {
     return intervalOf(this.#deps) !== Infinity;
   }

@@ -43,7 +43,8 @@ export class Erasure {
   }
 
   /**
-   * Drops this replica's entries and snapshots from before the call, and has the app clean its files.
+   * Drops this replica's entries and snapshots from before the call, also its backup for a rollback, and has the app
+   * clean its files.
    * @returns false if the app has files, and cannot clean them.
    */
   async eraseReplica(): Promise<boolean> {
@@ -64,6 +65,7 @@ export class Erasure {
     });
     // Last, because an export may have copied remains from the app's files.
     await snapshots.deleteOlder(index);
+    await snapshots.dropRollbackBackup();
     if (remains.length > 0) throw new UnavailableError(remains.join('; '), 'not_applied');
     return app.durableState === undefined || app.durableState.eraseDeleted !== undefined;
   }

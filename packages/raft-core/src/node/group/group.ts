@@ -413,7 +413,6 @@ export class RaftGroup {
       settings: changedSettings(this.#settings),
       failure: this.#driver.failure,
       divergence: this.#driver.comparison.divergence.status,
-      appVersions: this.#driver.app.versionsInUse?.(),
       beatsOf: (peer) => this.#driver.host.beatsOf(peer),
       now: this.#driver.host.now(),
     });

@@ -91,7 +91,6 @@ export interface StatusSources {
   readonly settings: readonly ChangedSetting[];
   readonly failure: RaftError | undefined;
   readonly divergence?: DivergenceStatus | undefined;
-  readonly appVersions?: NodeStatus['appVersions'] | undefined;
   /** The host-level beats, which replace heartbeats while the group rests. */
   readonly beatsOf: (peer: NodeId) => Beats | undefined;
   readonly now: number;
@@ -156,6 +155,5 @@ export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSour
     disk: diskOf(state, diskFull, now),
     settings: settings.map(({ name, value }) => ({ name, value })),
     ...(sources.divergence !== undefined && { divergence: sources.divergence }),
-    ...(sources.appVersions !== undefined && { appVersions: sources.appVersions }),
   };
 }

@@ -38,6 +38,7 @@ import { MissingGroups } from './missing-groups.js';
 import { recoverConsensus } from '../disk/recovery.js';
 import type { ReplicaStorage } from '../disk/replica-storage.js';
 import { divergedOwnerOf } from '../snapshots/diverged-state.js';
+import { rollbackOwnerOf } from '../snapshots/rollback-backup.js';
 import { partOwnerOf } from '../snapshots/parts/manifest.js';
 import { dateOf } from '../system-clock.js';
 import { RemovalDates } from './revocations.js';
@@ -496,7 +497,8 @@ export class HostGroups {
     const { storage } = this.#deps;
     const { snapshots } = this.#deps.options;
     if (snapshots !== undefined) {
-      for (const owner of [this.#ownerOf(id), divergedOwnerOf(this.#ownerOf(id)), partOwnerOf(this.#ownerOf(id))])
+      const own = this.#ownerOf(id);
+      for (const owner of [own, divergedOwnerOf(own), rollbackOwnerOf(own), partOwnerOf(own)])
         for await (const { tag } of snapshots.list(owner)) {
           this.#throwIfCancelled(call);
           await snapshots.delete(owner, tag);

@@ -65,6 +65,8 @@ export interface HostServices {
   diskFull(): boolean;
   /** See `RaftStorage.checkSpace`. Resolves if the storage cannot tell. */
   checkSpace(bytes: number): Promise<void>;
+  /** See `RaftHost.isArchived`. True if the host has no archive. */
+  isArchived(group: GroupId, index: number): Promise<boolean>;
   /** See `DiskWriter.admit`. */
   admitToDisk(bytes: number, needsPeerReserve: boolean): boolean;
   /** See `DiskWriter.addHousekeeping`. */

@@ -112,6 +112,8 @@ export class RaftHost {
   readonly condition: () => HostCondition;
   /** @internal Set by the continuous backup, which runs outside the core. */
   backupStatus: (() => BackupStatus) | undefined;
+  /** @internal Set likewise: whether the archive no longer needs a group's log up to an index. Never rejects. */
+  isArchived: ((group: GroupId, index: number) => Promise<boolean>) | undefined;
   /** @internal Set by the monitoring, which also runs outside the core. */
   deployStatus: (() => Pick<HostCondition, 'ready' | 'lastMigration'>) | undefined;
   #mounts = new Mounts([]);
@@ -389,6 +391,7 @@ export class RaftHost {
       },
       diskFull: () => this.#disk.full,
       checkSpace: async (bytes) => await options.storage.checkSpace?.(bytes),
+      isArchived: async (group, index) => (await this.isArchived?.(group, index)) ?? true,
       admitToDisk: (bytes, needsPeerReserve) => this.#disk.admit(bytes, needsPeerReserve),
       send: (member, group, message) => {
         if (message.type !== 'memberRemoved' && this.#excludes(group, member)) return;

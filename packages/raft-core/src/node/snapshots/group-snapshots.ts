@@ -7,13 +7,15 @@ import type { TransferMessage } from '../../model/messages.js';
 import type { SnapshotPart, SnapshotStatus } from '../../model/service.js';
 import { isCheckpoint, tagged } from '../../model/snapshot-record.js';
 import type { SnapshotTag, TaggedRecord } from '../../model/state.js';
+import type { RollbackBackupOptions } from '../../ports/log-switch.js';
 import type { SnapshotOwner } from '../../ports/snapshots.js';
 import { compactionOptions, type CompactionOptions } from './compaction-options.js';
-import { divergedOwnerOf, dropDivergedState, saveDivergedState } from './diverged-state.js';
+import { divergedOwnerOf, dropSavedStates, saveDivergedState } from './diverged-state.js';
 import type { Job } from './job.js';
 import { SnapshotExporter } from './durable/snapshot-exporter.js';
 import { activeDurableState } from './durable/begin-checkpoint.js';
 import { WriteThrottle } from './durable/write-throttle.js';
+import { rollbackOwnerOf, saveRollbackBackup } from './rollback-backup.js';
 import { SnapshotInstaller } from './snapshot-installer.js';
 import { SnapshotRetention } from './snapshot-retention.js';
 import { SnapshotReceiver } from './transfer/snapshot-receiver.js';
@@ -46,7 +48,9 @@ export class GroupSnapshots {
   /** The size of the durable state in each snapshot. The state may shrink before the snapshot is offered. */
   readonly #stateSizes = new WeakMap<SnapshotTag, number | undefined>();
   #options: CompactionOptions;
-  #savingDiverged: Job<boolean> | undefined;
+  /** The last change of the diverged state or the rollback backup. They run one after the other. */
+  #saving: Job<unknown> | undefined;
+  #rollbackIndex: number | undefined;
   /** The index of the last compaction, until the storage has written it. */
   #removingTo: number | undefined;
   #stopped = false;
@@ -78,7 +82,7 @@ export class GroupSnapshots {
       lacksSpace: () => {
         // A majority or an operator has decided against the saved state, so it must not prevent the repair.
         if (deps.consensus.state.divergence?.isAsking === true)
-          void this.#changeDivergedState(() => dropDivergedState(deps));
+          void this.#changeDivergedState(() => dropSavedStates(deps.store, this.divergedOwner));
       },
     });
     this.#installer = new SnapshotInstaller(deps, options, {
@@ -159,7 +163,7 @@ export class GroupSnapshots {
     this.#receiver.stop();
     this.#server.stop();
     this.#reader.stop();
-    this.#savingDiverged?.stop.abort();
+    this.#saving?.stop.abort();
     void this.#retention.stop();
   }
 
@@ -170,7 +174,7 @@ export class GroupSnapshots {
       this.#exporter?.abort(),
       this.#receiver.ended(),
       this.#retention.stop(),
-      this.#savingDiverged?.done,
+      this.#saving?.done,
     ]);
   }
 
@@ -244,20 +248,45 @@ export class GroupSnapshots {
     return this.#changeDivergedState(saveDivergedState);
   }
 
-  #changeDivergedState(change: (deps: SnapshotDeps, signal: AbortSignal) => Promise<void>): Promise<boolean> {
+  async #changeDivergedState(change: (deps: SnapshotDeps, signal: AbortSignal) => Promise<void>): Promise<boolean> {
     const { events, group } = this.#deps;
-    const { stop, done: previous } = this.#savingDiverged ?? { stop: new AbortController(), done: Promise.resolve() };
-    const done = previous
-      .then(() => (this.#stopped ? undefined : change(this.#deps, stop.signal)))
-      .then(
-        () => true,
-        (error: unknown) => {
-          if (!stop.signal.aborted) events.emit('snapshotFailed', { group, what: 'take', error });
-          return false;
-        },
-      );
-    this.#savingDiverged = { stop, done };
-    return done;
+    try {
+      await this.#inTurn((signal) => change(this.#deps, signal));
+      return true;
+    } catch (error) {
+      if (!this.#stopped) events.emit('snapshotFailed', { group, what: 'take', error });
+      return false;
+    }
+  }
+
+  /** Resolves with undefined if the group has stopped before the turn of `change`. */
+  #inTurn<T>(change: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
+    const { stop, done: previous } = this.#saving ?? { stop: new AbortController(), done: Promise.resolve() };
+    const result = previous.then(() => (this.#stopped ? undefined : change(stop.signal)));
+    this.#saving = { stop, done: Promise.allSettled([result]) };
+    return result;
+  }
+
+  /** The index of the backup that `saveRollbackBackup` has saved or found in this process. */
+  get rollbackIndex(): number | undefined {
+    return this.#rollbackIndex;
+  }
+
+  /** See `LogSwitch.saveBackup`. */
+  saveRollbackBackup(options: RollbackBackupOptions): Promise<string | undefined> {
+    return this.#inTurn(async (signal) => {
+      const saved = await saveRollbackBackup(this.#deps, options, signal);
+      this.#rollbackIndex = saved?.index ?? this.#rollbackIndex;
+      return saved?.location;
+    });
+  }
+
+  /** @throws {RaftError} if the store fails. */
+  dropRollbackBackup(): Promise<void> {
+    return this.#inTurn(() => {
+      this.#rollbackIndex = undefined;
+      return dropSavedStates(this.#deps.store, rollbackOwnerOf(this.#deps.owner));
+    });
   }
 
   /** Copies the state after the present batch: a fold would compute it anew. A failure is reported, and retried. */
@@ -268,11 +297,11 @@ export class GroupSnapshots {
     await Promise.allSettled([this.#creator.take()]);
   }
 
-  /** The next snapshot or checkpoint is taken at once, and drops all entries up to it. */
-  dropTrailing(): void {
+  /** The next snapshot or checkpoint is taken at once, and drops all entries up to it, or at least up to `index`. */
+  dropTrailing(index = Infinity): void {
     const { exported } = this.#deps.consensus.state;
     if (exported !== undefined) this.#exports.withdraw(exported.tag);
-    this.#creator.dropsTrailing = true;
+    this.#creator.dropsUpTo = Math.max(this.#creator.dropsUpTo, index);
     this.#creator.replace();
   }
 

@@ -21,6 +21,7 @@ import { RecordedSnapshot, type StoreHooks, storePieces } from './stored.js';
  * Writing runs in the background. A failure leaves nothing behind.
  * @param method A durable state gives a checkpoint instead.
  * @param retention Undefined for a snapshot that the group does not retain. It is stored in one piece.
+ * @param maxClusterVersion Lowers the version in the header, for a backup that an older build must restore.
  */
 export function makeSnapshot(
   deps: SnapshotDeps,
@@ -28,6 +29,7 @@ export function makeSnapshot(
   signal: AbortSignal,
   retention: SnapshotRetention | undefined,
   hooks: StoreHooks,
+  maxClusterVersion = Infinity,
 ): Promise<TaggedRecord> {
   const { consensus, applier, owner } = deps;
   const index = applier.applied;
@@ -38,7 +40,10 @@ export function makeSnapshot(
     index,
     term,
     time: applier.appliedTime,
-    configuration,
+    configuration:
+      configuration.clusterVersion > maxClusterVersion
+        ? { ...configuration, clusterVersion: maxClusterVersion }
+        : configuration,
     configurationIndex,
     ...deps.comparison.storeDigests(),
   };

@@ -28,8 +28,8 @@ export interface SnapshotCreatorHooks {
 
 /** Takes and records snapshots or checkpoints of the local state when they are due or requested, one at a time. */
 export class SnapshotCreator {
-  /** Whether the next snapshot retains no trailing entries. */
-  dropsTrailing = false;
+  /** The next snapshot retains no trailing entries up to this index. */
+  dropsUpTo = 0;
   readonly #deps: SnapshotDeps;
   readonly #retention: SnapshotRetention;
   readonly #options: () => CompactionOptions;
@@ -255,8 +255,8 @@ export class SnapshotCreator {
     this.#lastAt = now;
     this.#replayCost.snapshotRecorded(now - begun);
     const trailing = { ...trailingOf(this.#options()), exporting: this.#hooks.exporting() };
-    if (this.dropsTrailing) trailing.entries = 0;
-    this.dropsTrailing = false;
+    if (this.dropsUpTo > 0) trailing.entries = Math.min(trailing.entries, Math.max(0, index - this.dropsUpTo));
+    this.dropsUpTo = 0;
     this.#deps.step({ type: 'snapshotRecorded', now, record, trailing });
     if (isCheckpoint(record) && !this.#stopped) this.#reportCheckpoint(index);
     if (this.#stopped) return;
