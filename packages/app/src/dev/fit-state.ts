@@ -12,7 +12,7 @@ export interface Shape {
 }
 
 /** Collects the paths of the fields that have entered or left the initial state without a migration. */
-export interface Drift {
+interface Drift {
   readonly added: string[];
   readonly kept: string[];
 }
@@ -28,16 +28,17 @@ function typeOf(value: unknown): Shape[string] {
 }
 
 /**
- * Gives a stored state the fields that were added to the initial state of `app`.
+ * Gives a stored state the fields that were added to the initial state of `app`. A field that is gone keeps its data,
+ * as in a cluster.
  * @param shape that of the initial state with which it was stored.
- * @param drift for an app that replicates changes. A field that is gone then keeps its data, as in a cluster.
- * @throws {AppError} if a field with data is gone, or has another type.
+ * @throws {AppError} if a field with data has another type.
  */
-export function fitState(stored: StoredState, shape: Shape, app: DeclaredApp, drift?: Drift): StoredState {
+export function fitState(stored: StoredState, shape: Shape, app: DeclaredApp): Drift & { readonly state: StoredState } {
   const transaction = new Transaction(stored, 'write');
+  const drift: Drift = { added: [], kept: [] };
   try {
     fitObject(transaction.state, shape, app.state() as Record<string, unknown>, 'state', drift);
-    return complete(transaction.commitInSteps(transaction.state));
+    return { ...drift, state: complete(transaction.commitInSteps(transaction.state)) };
   } finally {
     transaction.end();
   }
@@ -48,7 +49,7 @@ function fitObject(
   shape: Shape,
   initial: Record<string, unknown>,
   path: string,
-  drift?: Drift,
+  drift: Drift,
 ): void {
   for (const [name, old] of Object.entries(shape)) {
     const value = data[name];
@@ -58,10 +59,9 @@ function fitObject(
     if (isPlainObject(old) && isPlainObject(type)) {
       if (isPlainObject(value)) fitObject(value, old, initial[name] as typeof initial, `${path}.${name}`, drift);
     } else if (value instanceof Table ? value.size > 0 : value !== undefined && value !== null) {
-      // A migration may have given it the new type.
-      if (drift === undefined || !(isGone || hasType(value, type)))
-        throw invalidValue(`${path}.${name} ${isGone ? 'is gone' : 'has another type'}`);
       if (isGone) drift.kept.push(`${path}.${name}`);
+      // A migration may have given it the new type.
+      else if (!hasType(value, type)) throw invalidValue(`${path}.${name} has another type`);
     } else if (isGone) Reflect.deleteProperty(data, name);
     else data[name] = initial[name];
   }
@@ -70,11 +70,9 @@ function fitObject(
     const stored = data[name];
     if (!Object.hasOwn(data, name)) {
       data[name] = value;
-      if (value !== undefined) drift?.added.push(`${path}.${name}`);
-    } else if (drift !== undefined && !hasType(stored, typeOf(value)))
-      throw invalidValue(`${path}.${name} has another type`);
-    else if (drift !== undefined && isPlainObject(stored) && isPlainObject(value))
-      fitObject(stored, {}, value, `${path}.${name}`, drift);
+      if (value !== undefined) drift.added.push(`${path}.${name}`);
+    } else if (!hasType(stored, typeOf(value))) throw invalidValue(`${path}.${name} has another type`);
+    else if (isPlainObject(stored) && isPlainObject(value)) fitObject(stored, {}, value, `${path}.${name}`, drift);
   }
 }
 

@@ -1,4 +1,4 @@
-// The development mode for an app that replicates changes. Its migrations are still being written.
+// Named migrations in the development mode, where they are still being written.
 import { complete } from '@lolraft/raft-core/internal';
 import type { NamedMigration } from '../declared-migrations.js';
 import { storeTasks } from '../changes/entry.js';

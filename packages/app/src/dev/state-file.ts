@@ -3,6 +3,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { interopDefault } from '@lolraft/raft-core/client/internal';
 import diff from 'sorted-btree/extended/diffAgainst.js';
+import type { Version } from '../define-app.js';
 import type { Machine } from '../host/machine.js';
 import type { Contents, Meta } from '../machine/snapshot.js';
 import { type TaskRecord, Tasks } from '../machine/tasks.js';
@@ -37,7 +38,7 @@ const MIN_GROWTH = 4 * 1024 * 1024;
 export class StateFile {
   readonly #file: string;
   readonly #rename: Rename;
-  #saved: { readonly state: StoredState; readonly tasks: Tasks['byId']; readonly version: number } | undefined;
+  #saved: { readonly state: StoredState; readonly tasks: Tasks['byId']; readonly rules: Version } | undefined;
   #capacity = 0;
 
   constructor(file: string, rename: Rename) {
@@ -47,8 +48,7 @@ export class StateFile {
 
   save({ meta, state, tasks, rules, usesEngine }: Machine): void {
     if (rules === undefined || usesEngine) return;
-    const { version } = rules.app;
-    const saved = this.#capacity > 0 && this.#saved?.version === version ? this.#saved : undefined;
+    const saved = this.#capacity > 0 && this.#saved?.rules === rules ? this.#saved : undefined;
     const before = saved?.state ?? NO_STATE;
     const line: Line = {
       meta,
@@ -64,7 +64,7 @@ export class StateFile {
       this.#rename(`${this.#file}.new`, this.#file);
     } else appendFileSync(this.#file, text);
     this.#capacity = saved === undefined ? text.length + MIN_GROWTH : this.#capacity - text.length;
-    this.#saved = { state: cloneState(state), tasks: tasks.byId.clone(), version };
+    this.#saved = { state: cloneState(state), tasks: tasks.byId.clone(), rules };
   }
 }
 

@@ -9,6 +9,7 @@ import { MemoryStorage } from '@lolraft/storage-memory';
 import { type DeclaredNode, startDeclaredApp } from '../declared-app/node.js';
 import type { CheckedOptions } from '../node/options.js';
 import { moveAside, moveBack, numbersOf, removeRuns, runFolder, supersede } from './folder.js';
+import { withoutClass } from './without-class.js';
 
 type Options<A extends DeclaredApp> = CheckedOptions & { readonly app: A; readonly folder: string };
 
@@ -41,15 +42,15 @@ export async function startRun<A extends DeclaredApp>(options: Options<A>): Prom
       if (aside !== undefined) supersede(aside);
       aside = undefined;
     };
+    const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
     // This comes first, so that a wrong schema or binding is an error, and no reason to move data aside.
     const hosted = hostDevelopmentApp(
-      app,
+      isNew && backup !== undefined ? app : withoutClass(app),
       { log, sqlite, allowSql: options.allowSql, onError: options.onError, folder: stateFolder(folder, run) },
       onChange,
       renameSync,
     );
     const scratch = path.join(runFolder(folder, run), 'scratch');
-    const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
     if (!isNew) aside = await writeBackup(options, last, run, scratch);
     const restore = isNew ? backup : path.join(scratch, BACKUP);
     node = await startDeclaredApp(
@@ -89,7 +90,7 @@ async function writeBackup(
     try {
       await carryOver(
         app,
-        { folder: stateFolder(folder, last), next: stateFolder(folder, run), scratch, sqlite, log },
+        { folder: stateFolder(folder, last), next: stateFolder(folder, run), scratch, sqlite, log, rename: renameSync },
         write,
       );
       return undefined;

@@ -4,6 +4,7 @@ import { errorMessage, isDeclaredApp } from '@lolraft/app/internal';
 import { AppError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import type { DeclaredNode, DeclaredStartOptions } from '../declared-app/node.js';
 import { readStartOptions } from '../node/read-options.js';
+import { refuseClassApp } from '../refuse-class-app.js';
 import { claimFolder } from './folder.js';
 import { startRun } from './run.js';
 import { Slot } from './slot.js';
@@ -11,8 +12,8 @@ import { Slot } from './slot.js';
 /** The options of `start` with `dev`. Unless that is true, `id` and `members` are required. */
 export interface DevStartOptions<A extends DeclaredApp> extends Omit<DeclaredStartOptions<A>, 'id' | 'members'> {
   /**
-   * Runs one node for development, in the folder `.lol/CLUSTER`. The app may change between starts without a new
-   * version: the node keeps the data that fits the code, and otherwise moves it aside. Default: false.
+   * Runs one node for development, in the folder `.lol/CLUSTER`. The app may change between starts without a
+   * migration: the node keeps the data that fits the code, and otherwise moves it aside. Default: false.
    */
   readonly dev: boolean | undefined;
   /** Default: the name in `members`, or `dev`. */
@@ -24,6 +25,7 @@ export interface DevStartOptions<A extends DeclaredApp> extends Omit<DeclaredSta
 /** `start` with `dev: true`. */
 export async function startDevelopment<A extends DeclaredApp>(input: DevStartOptions<A>): Promise<DeclaredNode<A>> {
   const { app } = input;
+  refuseClassApp('start', app);
   if (!isDeclaredApp(app))
     throw new InvalidArgumentError('dev needs the result of defineApp as app: with shards, pass the app itself');
   const id = input.id ?? Object.keys(input.members ?? {})[0] ?? 'dev';

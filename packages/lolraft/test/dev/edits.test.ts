@@ -53,62 +53,59 @@ describe('the development mode', function () {
     expect(laptop.lines).to.deep.equal([]);
   });
 
-  it('gives new fields their initial value, with or without a new version', async () => {
+  it('gives new fields their initial value', async () => {
     const old = { users: { ada: 1 }, settings: { fee: 1 }, owner: null, unused: new Table() };
     const node = await laptop.start(appWith(() => ({ ...old, unused: new Table() }), 3));
     await node.commands.set({ users: { bob: 2 }, settings: { fee: 5 }, owner: 'bob' });
     const edited = () => ({ users: { ada: 1 }, settings: { fee: 1, tax: 2 }, owner: '', orders: new Table() });
-    for (const version of [3, 7])
-      expect(await (await laptop.start(appWith(edited, version))).queries.all()).to.deep.equal({
-        ...{ users: { bob: 2 }, settings: { fee: 5, tax: 2 }, owner: 'bob', orders: 'table' },
-      });
-    expect(laptop.lines).to.deep.equal([]);
+    expect(await (await laptop.start(appWith(edited, 3))).queries.all()).to.deep.equal({
+      ...{ users: { bob: 2 }, settings: { fee: 5, tax: 2 }, owner: 'bob', orders: 'table' },
+    });
+    expect(laptop.lines).to.have.length(1);
+    expect(laptop.lines[0]).to.include('state.settings.tax, state.orders got its initial value');
   });
 
-  for (const [edit, reason] of [
-    [{ a: { total: 0 } }, 'state.a.count is gone'],
-    [{ a: { count: [] } }, 'state.a.count has another type'],
-  ] as const)
-    it(`moves the data aside if ${reason}, where the old code finds it`, async () => {
-      const old = appWith(() => ({ a: { count: 0 } }));
-      await (await laptop.start(old)).commands.set({ a: { count: 5 } });
-      expect(await (await laptop.start(appWith(() => structuredClone(edit)))).queries.all()).to.deep.equal(edit);
-      const [line = '', ...others] = laptop.lines;
-      expect([line.split('. The')[0], ...others]).to.deep.equal([`this node starts empty, because ${reason}`]);
-      const reopened = await laptop.start(old, { folder: /data is in (.*), and/.exec(line)?.[1] ?? '' });
-      expect(await reopened.queries.all()).to.deep.equal({ a: { count: 5 } });
-    });
+  it('moves the data aside if a field has another type, where the old code finds it', async () => {
+    const edit = { a: { count: [] } };
+    const old = appWith(() => ({ a: { count: 0 } }));
+    await (await laptop.start(old)).commands.set({ a: { count: 5 } });
+    expect(await (await laptop.start(appWith(() => structuredClone(edit)))).queries.all()).to.deep.equal(edit);
+    const [line = '', ...others] = laptop.lines;
+    expect([line.split('. The')[0], ...others]).to.deep.equal([
+      'this node starts empty, because state.a.count has another type',
+    ]);
+    const reopened = await laptop.start(old, { folder: /data is in (.*), and/.exec(line)?.[1] ?? '' });
+    expect(await reopened.queries.all()).to.deep.equal({ a: { count: 5 } });
+  });
 
   it('takes the data back if an edit is corrected before a command changes the new data', async () => {
-    const [good, bad] = [appWith(() => ({ count: 0 })), appWith(() => ({ cuont: 0 }))];
+    const [good, bad] = [appWith(() => ({ count: 0 })), appWith(() => ({ count: '' }))];
     await (await laptop.start(good)).commands.set({ count: 5 });
     for (let i = 0; i < 2; i++) await (await laptop.start(bad)).commands.set({});
     expect(await (await laptop.start(good)).queries.all()).to.deep.equal({ count: 5 });
     expect(readdirSync(laptop.folder).join()).to.not.include('aside');
-    await (await laptop.start(bad)).commands.set({ cuont: 1 });
-    expect(await (await laptop.start(bad)).queries.all()).to.deep.equal({ cuont: 1 });
+    await (await laptop.start(bad)).commands.set({ count: 'one' });
+    expect(await (await laptop.start(bad)).queries.all()).to.deep.equal({ count: 'one' });
     expect(readdirSync(laptop.folder)).to.include('aside-1');
   });
 
   it('keeps five folders aside', async () => {
-    for (let i = 0; i < 8; i++)
-      await (await laptop.start(appWith(() => ({ [`f${i}`]: 0 })))).commands.set({ [`f${i}`]: 1 });
+    for (let i = 0; i < 8; i++) {
+      const [initial, field] = i % 2 === 0 ? [0, 1] : ['', 'one'];
+      await (await laptop.start(appWith(() => ({ field: initial })))).commands.set({ field });
+    }
     const aside = readdirSync(laptop.folder).filter((name) => name.startsWith('aside'));
     expect(aside).to.have.members([3, 4, 5, 6, 7].map((number) => `aside-${number}`));
   });
 
-  it('runs a declared migration once, unless the data has its changes already', async () => {
+  it('refuses another version, as a cluster does, and keeps the data', async () => {
     const previous = appWith(() => ({ count: 0 }));
     const migrate = ({ count }: Record<string, unknown>) => ({ total: Number(count) * 2 });
     const next = defineApp({ ...appWith(() => ({ total: 0 })), version: 2, previous, migrate });
     await (await laptop.start(previous)).commands.set({ count: 4 });
-    for (let i = 0; i < 2; i++) expect(await (await laptop.start(next)).queries.all()).to.deep.equal({ total: 8 });
-    // As after a switch to an older branch and back.
-    expect(await (await laptop.start(previous)).queries.all()).to.deep.equal({ count: 0 });
-    expect(await (await laptop.start(next)).queries.all()).to.deep.equal({ total: 8 });
-    await (await laptop.start(appWith(() => ({ total: 0 })))).commands.set({ total: 3 });
-    expect(await (await laptop.start(next)).queries.all()).to.deep.equal({ total: 3 });
-    expect(laptop.lines.at(-1)).to.include('migrate to version 2 has not run');
+    for (let i = 0; i < 2; i++)
+      expect((await failure(laptop.start(next), InvalidArgumentError)).message).to.include('write version: 1');
+    expect(await (await laptop.start(previous)).queries.all()).to.deep.equal({ count: 4 });
   });
 
   it('keeps the timers and effects that the code can run', async () => {

@@ -5,7 +5,7 @@ import { Laptop } from './support.js';
 type State = Record<string, unknown>;
 type Migrations = Record<string, (state: State) => unknown>;
 
-const calls = defineApp({
+const box = defineApp({
   name: 'box',
   state: (): State => ({ text: '' }),
   commands: { set: (state, values: State) => void Object.assign(state, values) },
@@ -18,16 +18,17 @@ describe('named migrations in the development mode', function () {
   this.timeout(60_000);
   const laptop = new Laptop();
 
-  async function run(migrations: Migrations, values?: State, state = calls.state): Promise<State> {
-    const node = await laptop.start(defineApp({ ...calls, replicate: 'changes', state, migrations }));
+  async function run(migrations: Migrations, values?: State, state = box.state): Promise<State> {
+    const node = await laptop.start(defineApp({ ...box, state, migrations }));
     if (values !== undefined) await node.commands.set(values);
     return node.queries.all();
   }
 
-  it('takes over the data of a log of calls, runs a migration once, and goes back', async () => {
-    await (await laptop.start(defineApp({ ...calls, version: 3 }))).commands.set({ text: 'a' });
+  it('runs a migration once, also if its branch leaves and returns', async () => {
+    await run({}, { text: 'a' });
     for (let i = 0; i < 2; i++) expect(await run({ shout })).to.deep.equal({ text: 'a!' });
-    expect(await (await laptop.start(calls)).queries.all()).to.deep.equal({ text: 'a!' });
+    await run({ shout }, { text: 'b' });
+    for (const migrations of [{}, { shout }]) expect(await run(migrations)).to.deep.equal({ text: 'b' });
     expect(laptop.lines).to.have.length(1);
     expect(laptop.lines[0]).to.include('the migration shout is applied');
   });

@@ -76,8 +76,12 @@ describe('a second start in development', function () {
     await laptop.start(counter(10), { members });
     expect(await client.commands.add(undefined, { idempotencyKey: 'a' })).to.equal(1);
     expect(await client.commands.add()).to.equal(11);
-    const renamed = defineApp({ name: 'counter', state: () => ({ sum: 0 }), commands: { add: (s) => (s.sum += 5) } });
-    await laptop.start(renamed, { members });
+    const unfit = defineApp({
+      name: 'counter',
+      state: () => ({ count: [] as number[] }),
+      commands: { add: (state) => 5 * state.count.push(1) },
+    });
+    await laptop.start(unfit, { members });
     expect(await client.commands.add()).to.equal(5);
   });
 
