@@ -12,7 +12,6 @@ interface Ticket {
 
 const desk = defineApp({
   name: 'desk',
-  replicate: 'changes',
   state: () => ({
     id: randomUUID(),
     settings: { isLocked: false, theme: 'dark' },
@@ -73,7 +72,7 @@ async function refused(deploy: Promise<unknown>, text: string): Promise<AppTestE
   return error;
 }
 
-describe('a test cluster that replicates changes', function () {
+describe('the changes and migrations of a test cluster', function () {
   this.timeout(60_000);
 
   it('runs random commands once, with effects, timers, cron jobs, watches and the limit of an entry', async () => {
@@ -105,7 +104,6 @@ describe('a test cluster that replicates changes', function () {
     const { cause } = await refused(cluster.deploy(changed({ mark, bad })), 'the migration bad has failed');
     expect(cause).to.be.instanceOf(SyntaxError);
     await refused(cluster.deploy(changed({ other: mark })), 'lacks the applied mark');
-    await refused(cluster.deploy(defineApp({ ...desk, replicate: 'calls' as 'changes' })), 'this build logs calls');
     await cluster.commands.open('c');
     expect(await cluster.queries.get('a')).to.include({ title: 'a!' });
     expect((await cluster.status()).migrations).to.deep.equal(['mark']);
@@ -167,18 +165,19 @@ describe('a test cluster that replicates changes', function () {
     expect(await cluster.queries.settings()).to.include({ fee: 2 });
   });
 
-  it('moves over from a log of calls', async () => {
-    const previous = defineApp({
+  it('deploys the move that the manual of 0.4.0 shows', async () => {
+    const first = defineApp({
       name: 'sum',
       state: () => ({ n: 0 }),
       commands: { add: (state, n: number) => (state.n += n) },
     });
-    const app = defineApp({ ...previous, replicate: 'changes' });
     const migrations = { double: (state: { n: number }) => (state.n *= 2) };
-    await using cluster = await testCluster(previous, { timeout: '60s' });
-    await cluster.commands.add(2);
-    await refused(cluster.deploy(defineApp({ ...app, previous, migrations })), 'cannot begin to replicate changes');
-    await cluster.deploy(defineApp({ ...app, previous }));
-    expect(await (await cluster.deploy(defineApp({ ...app, migrations }))).commands.add(1)).to.equal(5);
+    for (const previous of [first, defineApp({ ...first, version: 2, previous: first })]) {
+      await using cluster = await testCluster(previous, { timeout: '60s' });
+      await cluster.commands.add(2);
+      const moved = defineApp({ ...previous, replicate: 'changes', previous });
+      expect(await (await cluster.deploy(moved)).commands.add(1)).to.equal(3);
+      expect(await (await cluster.deploy(defineApp({ ...previous, migrations }))).commands.add(1)).to.equal(7);
+    }
   });
 });

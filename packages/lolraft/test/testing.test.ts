@@ -1,5 +1,3 @@
-import { getRandomValues, randomBytes, randomUUID } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'chai';
 import { AppError, classApp, defineApp, effect, Table } from '../src/index.js';
@@ -37,25 +35,7 @@ const shop = defineApp({
   queries: { order: (state, id: string) => state.orders.get(id), mails: (state) => state.mailed },
 });
 
-const v2 = { ...shop, version: 2, previous: shop, state: () => ({ ...shop.state(), fee: 0 }) };
-
-/** An app whose command `run` calls a function. */
-function calling(call: () => unknown) {
-  return defineApp({
-    name: 'calls',
-    state: () => ({}),
-    commands: {
-      run(): void {
-        try {
-          call();
-        } catch {
-          // The test cluster must report the call all the same.
-        }
-      },
-      fine: () => new Date(5).constructor === Date,
-    },
-  });
-}
+const withFee = { ...shop, state: () => ({ ...shop.state(), fee: 0 }) };
 
 describe('testCluster', () => {
   it('runs effects before a write resolves, also if they wait for I/O and write themselves', async () => {
@@ -133,7 +113,7 @@ describe('testCluster', () => {
     expect((await mails.next()).value).to.equal(0);
     await cluster.commands.mailed();
     expect((await mails.next()).value).to.equal(1);
-    const next = await cluster.deploy(defineApp({ ...shop, version: 2, previous: shop }));
+    const next = await cluster.deploy(defineApp({ ...shop }));
     await next.commands.mailed();
     expect((await mails.next()).value).to.equal(2);
     expect(signals.map(({ aborted }) => aborted)).to.deep.equal([true, false]);
@@ -188,80 +168,24 @@ describe('testCluster', () => {
     for (const call of calls) expect(await failure(call(), Error)).to.include({ code: 'INVALID_ARGUMENT' });
   });
 
-  describe('names the line that used', () => {
-    const calls: Record<string, () => unknown> = {
-      'Date.now()': () => Date.now(),
-      'new Date()': () => new Date(),
-      'Math.random()': () => Math.random(),
-      'crypto.randomUUID() by name': () => randomUUID(),
-      'crypto.randomUUID() as a global': () => crypto.randomUUID(),
-      'crypto.randomBytes()': () => randomBytes(1),
-      'crypto.getRandomValues()': () => getRandomValues(new Uint8Array(1)),
-      'performance.now()': () => performance.now(),
-      'process.hrtime.bigint()': () => process.hrtime.bigint(),
-      'setTimeout()': () => setTimeout(() => undefined),
-      'setTimeout() of timers/promises': () => sleep(1),
-    };
-    for (const [name, call] of Object.entries(calls))
-      it(name, async () => {
-        const globals = (): unknown[] => [Date, Date.now, Math.random, setTimeout, Object.keys(globalThis)];
-        const before = globals();
-        await using cluster = await testCluster(calling(call));
-        const { code, message } = await failure(cluster.commands.run(), AppTestError);
-        expect(code).to.equal('NONDETERMINISTIC');
-        const [, used = '', file = '', line] = /^the command run used (.+) at (.+):(\d+):\d+\. /.exec(message) ?? [];
-        expect(name).to.include(used);
-        expect(readFileSync(file, 'utf8').split('\n')[Number(line) - 1]).to.include(`'${name}'`);
-        expect(globals()).to.deep.equal(before);
-        expect(await cluster.commands.fine()).to.equal(true);
-      });
-
-    it('the clock in state() and in migrate', async () => {
-      const atStart = testCluster(defineApp({ ...shop, state: () => ({ ...shop.state(), mailed: Date.now() }) }));
-      expect((await failure(atStart, AppTestError)).message).to.include('state() used Date.now()');
-      await using cluster = await testCluster(shop);
-      const deployed = cluster.deploy(defineApp({ ...v2, migrate: (old) => ({ ...old, fee: Date.now() }) }));
-      expect((await failure(deployed, AppTestError)).message).to.include('migrate used Date.now()');
-    });
+  it('refuses a class app, with the declaration to write', async () => {
+    class Bank {
+      state = { balance: 0 };
+      apply(): void {}
+    }
+    for (const app of [() => new Bank(), new Bank()])
+      expect((await failure(testCluster(app as never), Error)).message).to.include('classApp(() => new Bank())');
   });
 
-  describe('compares the nodes', () => {
-    it('and names the timer and the row that differ', async () => {
-      let calls = 0;
-      const app = defineApp({
-        name: 'rows',
-        state: () => ({ rows: new Table<number, { n: number }>() }),
-        commands: {
-          begin: (_state, _input: undefined, { after }) => [1, 2, 3].map((key) => after(key, 'put', key)),
-          put: (state, key: number) => void state.rows.set(key, { n: key === 2 ? calls++ : 0 }),
-        },
-      });
-      await using cluster = await testCluster(app);
-      await cluster.commands.begin();
-      const { code, message } = await failure(cluster.advance(10), AppTestError);
-      expect(code).to.equal('NODES_DIFFER');
-      expect(message).to.include('after the command put(2) of a timer: state.rows.get(2).n is 0 on n');
-    });
-
-    it('and finds a result that differs', async () => {
-      let calls = 0;
-      await using cluster = await testCluster(defineApp({ ...shop, commands: { count: () => calls++ } }));
-      expect((await failure(cluster.commands.count(), AppTestError)).message).to.include('count(): its result is 0');
-    });
-
-    it('and finds a field of a class that a snapshot loses', async () => {
-      class Counter {
-        state = { last: 0 };
-        #count = 0;
-        apply(): void {
-          this.state.last = ++this.#count;
-        }
-      }
-      await using cluster = await testCluster(() => new Counter());
-      await cluster.write(null as never);
-      const { message } = await failure(cluster.write(null as never), AppTestError);
-      expect(message).to.include('state.last is').and.include('restarted from a snapshot');
-    });
+  it('begins with state() and a log of changes, also if the app has previous versions or follows a class', async () => {
+    const previous = classApp(() => ({ state: { mailed: 7 }, apply: () => undefined }));
+    const first = defineApp({ ...shop, previous, migrate: (old) => ({ ...shop.state(), ...old }) });
+    const second = defineApp({ ...shop, version: 2, previous: first, migrate: (old) => ({ ...old, mailed: 9 }) });
+    await using cluster = await testCluster(second);
+    expect(await cluster.commands.mailed()).to.equal(1);
+    expect(await cluster.status()).to.deep.include({ version: 2, migrations: [] });
+    const moved = await cluster.deploy(defineApp({ ...second, replicate: 'changes', previous: second }));
+    expect(await moved.commands.mailed()).to.equal(2);
   });
 
   describe('deploy', () => {
@@ -272,8 +196,8 @@ describe('testCluster', () => {
       const id = await cluster.commands.place('tea');
       const next = await cluster.deploy(
         defineApp({
-          ...v2,
-          migrate: (old) => ({ ...old, fee: old.orders.size }),
+          ...withFee,
+          migrations: { fee: (state) => (state.fee = state.orders.size) },
           queries: { ...shop.queries, fee: (state) => state.fee },
         }),
       );
@@ -288,56 +212,40 @@ describe('testCluster', () => {
       await using cluster = await testCluster(shop);
       await cluster.commands.mailed();
       const thrown = new Error('no fee');
-      const migrate = (): never => {
+      const fee = (): never => {
         throw thrown;
       };
-      const error = await failure(cluster.deploy(defineApp({ ...v2, migrate })), AppTestError);
+      const error = await failure(cluster.deploy(defineApp({ ...withFee, migrations: { fee } })), AppTestError);
       expect(error).to.include({ code: 'MIGRATION_FAILED', cause: thrown });
       expect(await cluster.commands.mailed()).to.equal(2);
-      const next = await cluster.deploy(defineApp({ ...v2, migrate: (old) => ({ ...old, fee: 1 }) }));
-      expect(await next.status()).to.include({ version: 2 });
+      const next = await cluster.deploy(defineApp({ ...withFee, migrations: { fee: (state) => (state.fee = 1) } }));
+      expect((await next.status()).migrations).to.deep.equal(['fee']);
     });
 
-    it('fails if a timer waits for a command that the new version lacks', async () => {
+    it('fails if a timer waits for a command that the new build lacks', async () => {
       await using cluster = await testCluster(shop);
       await cluster.commands.place('tea');
-      const app = defineApp({ ...shop, version: 2, previous: shop, commands: { mailed: shop.commands.mailed } });
+      const app = defineApp({ ...shop, commands: { mailed: shop.commands.mailed } });
       expect((await failure(cluster.deploy(app), AppTestError)).message).to.include('timers wait for the command');
     });
 
-    it('fails if the code lacks the rules in force, and goes back', async () => {
+    it('refuses another version before any node restarts, and says what to write', async () => {
       await using cluster = await testCluster(shop);
+      const signals: AbortSignal[] = [];
+      cluster.lead(({ signal }) => signals.push(signal));
       await cluster.commands.mailed();
-      const error = await failure(cluster.deploy(defineApp({ ...shop, version: 2 })), AppTestError);
-      expect(error.message).to.include('as previous');
+      const error = await failure(cluster.deploy(defineApp({ ...shop, version: 2, previous: shop })), AppTestError);
+      expect(error.code).to.equal('MIGRATION_FAILED');
+      expect(error.message).to.include('write version: 1').and.include('named migration');
+      expect(signals.map(({ aborted }) => aborted)).to.deep.equal([false]);
       expect(await cluster.commands.mailed()).to.equal(2);
     });
 
-    it('fails if a command has changed without a new version', async () => {
+    it('runs an edited command on the stored state, and repeats no call', async () => {
       await using cluster = await testCluster(shop);
       await cluster.commands.mailed();
       const app = defineApp({ ...shop, commands: { ...shop.commands, mailed: (state) => (state.mailed += 2) } });
-      expect((await failure(cluster.deploy(app), AppTestError)).message).to.include('after the command mailed()');
-    });
-
-    it('turns a class app into a declared app', async () => {
-      class Bank {
-        state = { balance: 0 };
-        apply(amount: number): number {
-          return (this.state.balance += amount);
-        }
-      }
-      await using cluster = await testCluster(() => new Bank());
-      expect(await cluster.write(5)).to.equal(5);
-      expect(await cluster.read()).to.deep.equal({ balance: 5 });
-      const bank = defineApp({
-        name: 'bank',
-        previous: classApp(() => new Bank()),
-        state: () => ({ cents: 0 }),
-        migrate: (old) => ({ cents: 100 * old.balance }),
-        commands: { add: (state, cents: number) => (state.cents += cents) },
-      });
-      expect(await (await cluster.deploy(bank)).commands.add(1)).to.equal(501);
+      expect(await (await cluster.deploy(app)).commands.mailed()).to.equal(3);
     });
   });
 });

@@ -47,7 +47,7 @@ export class ClusterClient extends RaftClient implements ServesWatches {
   }
 
   #keyOfTask(id: string): string | undefined {
-    const tasks = this.#cluster.nodes.leader?.replica?.machine.tasks.values() ?? [];
+    const tasks = this.#cluster.nodes.leader?.replica.machine.tasks.values() ?? [];
     return [...tasks].find((task) => task.id === id)?.key;
   }
 

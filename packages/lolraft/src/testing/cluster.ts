@@ -3,18 +3,20 @@ import type { DeclaredApp } from '@lolraft/app';
 import {
   decodeMessage,
   isMessage,
-  isSameVersion,
   type MigrationReport,
   type Request,
+  type Replica,
   schemaWarnings,
+  versionOf,
   WatchCheck,
   Workers,
 } from '@lolraft/app/internal';
 import { ClosedError, InvalidArgumentError } from '@lolraft/raft-core';
 import { warnOnce } from '@lolraft/raft-core/internal';
+import { withoutClass } from '../dev/without-class.js';
 import { AppTestClock, EventLoop, realTimers } from './clocks.js';
-import { AppTestError, migrationFailed } from './errors.js';
-import { type Code, describeStep, Instance } from './instance.js';
+import { AppTestError } from './errors.js';
+import { describeStep, Instance } from './instance.js';
 import { Nodes } from './nodes.js';
 import { type DeploySettings, DeployTrial } from './deploys/deploy-trial.js';
 
@@ -45,7 +47,7 @@ export class Cluster {
   readonly listeners = new Set<() => void>();
   /** Closed when the cluster closes. */
   readonly clients = new Set<{ close(): Promise<void> }>();
-  /** Shared by all nodes. A class app has no use for them. */
+  /** Shared by all nodes. */
   workers: Workers;
   readonly #settings: ClusterSettings;
   readonly #trial = new DeployTrial();
@@ -54,7 +56,7 @@ export class Cluster {
   readonly #inBackground = new AsyncLocalStorage<true>();
   /** The running handlers and cron jobs. */
   readonly #running = new Set<{ readonly name: string; readonly done: Promise<unknown> }>();
-  /** The first use of a forbidden function, or missed change, that no call has reported yet. */
+  /** The first missed change of a watch that no call has reported yet. */
   #violation: AppTestError | undefined;
   /** The tail of the queue of checks, advances and deploys, which run one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -62,13 +64,13 @@ export class Cluster {
   #closing: Promise<void> | undefined;
   #closeReason: unknown;
 
-  constructor(code: Code, settings: ClusterSettings, isSharded: boolean) {
+  constructor(app: DeclaredApp, settings: ClusterSettings, isSharded: boolean) {
     this.isSharded = isSharded;
     this.#settings = settings;
     this.clock = new AppTestClock(this.#loop, settings.now);
-    this.workers = new Workers(code as DeclaredApp);
-    this.name = typeof code === 'function' ? 'test' : code.name;
-    this.nodes = new Nodes(this.#loop, this.name, this.#factory(code, this.workers), () => this.#notify());
+    this.workers = new Workers(app);
+    this.name = app.name;
+    this.nodes = new Nodes(this.#loop, this.name, this.#factory(withoutClass(app), this.workers), () => this.#notify());
   }
 
   get isClosed(): boolean {
@@ -81,7 +83,6 @@ export class Cluster {
       await this.nodes.start();
       await this.#untilMigrated();
       await this.#settle();
-      this.#throwViolation();
     } catch (error) {
       await this.#end(error);
       throw error;
@@ -140,31 +141,33 @@ export class Cluster {
   }
 
   /** Restarts the nodes with new code, and waits until it is in force. If that fails, goes back to the old code. */
-  async deploy(app: DeclaredApp, settings: DeploySettings): Promise<MigrationReport[]> {
+  async deploy(declared: DeclaredApp, settings: DeploySettings): Promise<MigrationReport[]> {
+    const app = withoutClass(declared);
     const workers = new Workers(app);
     const create = this.#factory(app, workers);
     let failure: Error | undefined;
     let reports: MigrationReport[] = [];
     await this.#exclusive('deploy', async (untimed) => {
       await this.#settle();
-      const { replica, replicatesChanges } = this.nodes.leader as Instance;
-      if (replica !== undefined && replicatesChanges) {
-        const options = {
-          ...settings,
-          history: this.nodes.history,
-          sqlite: this.#settings.sqlite,
-          now: this.clock.date(),
-        };
-        // An invalid schema must not close the cluster either.
-        const [trial] = await untimed(() => Promise.allSettled([this.#trial.check(replica, app, options)]));
-        if (trial.status === 'rejected') return void (failure = trial.reason as Error);
-        reports = trial.value;
-      }
+      const { replica } = this.nodes.leader as Instance;
+      failure = versionError(app, replica);
+      if (failure !== undefined) return;
+      const options = {
+        ...settings,
+        history: this.nodes.history,
+        sqlite: this.#settings.sqlite,
+        now: this.clock.date(),
+        isSharded: this.isSharded,
+      };
+      // An invalid schema must not close the cluster either.
+      const [trial] = await untimed(() => Promise.allSettled([this.#trial.check(replica, app, options)]));
+      if (trial.status === 'rejected') return void (failure = trial.reason as Error);
+      reports = trial.value;
       for (const [queue, handler] of this.workers.handlers) workers.handlers.set(queue, handler);
       workers.leads.push(...this.workers.leads);
       const old = this.nodes.create;
       this.nodes.create = create;
-      failure = await this.#upgrade(app);
+      failure = await this.#upgrade();
       if (failure === undefined) this.workers = workers;
       else {
         this.nodes.create = old;
@@ -172,9 +175,6 @@ export class Cluster {
       }
       await this.#settle();
       await this.#verify();
-      if (failure !== undefined) return;
-      await this.nodes.compact();
-      if (!replicatesChanges) await this.nodes.history.restartAt(this.nodes.leader as Instance);
     });
     if (failure !== undefined) throw failure;
     return reports;
@@ -199,7 +199,7 @@ export class Cluster {
     return (...parameters) => this.#inBackground.run(true, work, ...parameters);
   }
 
-  /** @throws {AppTestError} `NONDETERMINISTIC` if background work has caused one since the last call. */
+  /** @throws {AppTestError} `MISSED_CHANGE` if background work has caused one since the last call. */
   async close(): Promise<void> {
     await this.#end(undefined);
     this.#throwViolation();
@@ -227,24 +227,18 @@ export class Cluster {
     for (const listener of this.listeners) listener();
   }
 
-  #factory(code: Code, workers: Workers): () => Instance {
+  #factory(app: DeclaredApp, workers: Workers): () => Instance {
     const { seed, log, sqlite } = this.#settings;
     const { calls } = this.#trial;
     // By default, the lines of `log` are dropped.
-    if (typeof code !== 'function') for (const warning of schemaWarnings(code)) warnOnce(warning);
-    const report = (error: AppTestError, index?: number): void => {
-      // A node that replays the entry must not fail a later call.
-      if (index === undefined || index > this.nodes.comparison.lastIndex) this.#violation ??= error;
-    };
-    return () =>
-      new Instance(code, { clock: this.clock, workers, seed, log, report, calls, sqlite, isSharded: this.isSharded });
+    for (const warning of schemaWarnings(app)) warnOnce(warning);
+    return () => new Instance(app, { clock: this.clock, workers, seed, log, calls, sqlite, isSharded: this.isSharded });
   }
 
   /** Returns the error if the new code has not come into force. */
-  async #upgrade(app: DeclaredApp): Promise<AppTestError | undefined> {
+  async #upgrade(): Promise<AppTestError | undefined> {
     try {
-      if (this.nodes.leader?.replicatesChanges === true) await this.nodes.restartAll('with the new build');
-      else await this.#upgradeCalls(app);
+      await this.nodes.restartAll('with the new build');
       await this.#untilMigrated();
       return undefined;
     } catch (error) {
@@ -253,36 +247,18 @@ export class Cluster {
     }
   }
 
-  async #upgradeCalls(app: DeclaredApp): Promise<void> {
-    const since = this.nodes.comparison.lastIndex;
-    await this.nodes.history.check(this.nodes.leader as Instance, this.nodes.create());
-    await this.nodes.restartAll(`with version ${app.version}`);
-    await this.nodes.until(() => {
-      const { leader } = this.nodes;
-      if (leader?.replica === undefined) return false;
-      const { meta, latest } = leader.replica.machine;
-      const failure = leader.migrationFailure(since);
-      if (failure !== undefined) throw migrationFailed(app, failure.error);
-      return meta.manifest !== undefined && isSameVersion(meta.manifest, latest.manifest);
-    });
-  }
-
-  /** With a log of changes: waits until the leader's build may run. @throws {AppTestError} `MIGRATION_FAILED` */
+  /** Waits until the leader's build may run. @throws {AppTestError} `MIGRATION_FAILED` */
   #untilMigrated(): Promise<void> {
     return this.nodes.until(() => {
-      const { leader } = this.nodes;
-      const build = leader?.replica?.modes.changes.build;
+      const build = this.nodes.leader?.replica.modes.changes.build;
       if (build?.error !== undefined) throw new AppTestError('MIGRATION_FAILED', build.error);
-      return leader !== undefined && build?.mayRun !== false;
+      return build?.mayRun === true;
     });
   }
 
   /** Waits until no timer, effect or cron run is due or under way at the present date. */
   async #settle(): Promise<void> {
-    const isIdle = (): boolean => {
-      const { leader } = this.nodes;
-      return leader !== undefined && (leader.replica === undefined || leader.replica.scheduler?.isIdle === true);
-    };
+    const isIdle = (): boolean => this.nodes.leader?.replica.scheduler?.isIdle === true;
     for (;;) {
       await this.nodes.until(() => this.isClosed || this.#running.size > 0 || isIdle());
       this.#checkOpen();
@@ -350,4 +326,17 @@ export class Cluster {
         'If the work is just slow, raise the option timeout',
     );
   }
+}
+
+/** A node refuses such a build too, but only a test has the remedy of starting with it. */
+function versionError(app: DeclaredApp, { machine }: Replica): AppTestError | undefined {
+  const { lastVersion = 1 } = machine.meta.manifest ?? {};
+  const { lastVersion: own = lastVersion } = versionOf(app);
+  if (own === lastVersion) return undefined;
+  return new AppTestError(
+    'MIGRATION_FAILED',
+    `a deploy cannot change the version of ${app.name} from ${lastVersion} to ${own}: write version: ${lastVersion}. ` +
+      'Commands may change without a version, and data changes by a named migration (docs/deploying.md). ' +
+      `If version ${own} is deployed already, pass it to testCluster. To try its migrate on old data, use replay`,
+  );
 }

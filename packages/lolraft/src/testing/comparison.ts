@@ -4,8 +4,8 @@ import { AppTestError } from './errors.js';
 import { describeStep, type Instance, type Step } from './instance.js';
 
 const ADVICE =
-  'A command may use only its state, its input and its context, and may keep nothing outside of the state. ' +
-  'Changed behaviour needs a new version';
+  'Only the leader runs a command, and the others store its changes. So look for code that changes stored data ' +
+  'afterwards, or for SQL that gives other rows on each node';
 
 /** The states after one entry, by the label of the node. */
 type States = Map<string, SnapshotSource>;
@@ -42,8 +42,7 @@ export class Comparison {
         this.#difference ??= differs(step, [first.label, label], { path: 'its result', values });
     }
     const states = step.kind === 'other' ? undefined : this.#recent.get(step.index)?.states;
-    const state = states === undefined || states.has(label) ? undefined : instance.state();
-    if (state !== undefined) states?.set(label, state);
+    if (states?.has(label) === false) states.set(label, instance.state());
   }
 
   /**
@@ -55,11 +54,7 @@ export class Comparison {
     const recent = [...this.#recent.values()];
     const { lastStep } = this;
     this.#recent = new Map();
-    const present: States = new Map();
-    for (const [label, instance] of nodes) {
-      const state = instance.state();
-      if (state !== undefined) present.set(label, state);
-    }
+    const present: States = new Map([...nodes].map(([label, instance]) => [label, instance.state()]));
     try {
       const error = this.#difference ?? (await compareStates(lastStep, present));
       if (error === undefined) return;

@@ -1,7 +1,6 @@
 // Tests an app on a cluster in one process.
 export {
   testCluster,
-  type ClassTestCluster,
   type DeployOptions,
   type ShardedTestCluster,
   type TestCluster,

@@ -5,10 +5,8 @@ import {
   decodeMessage,
   hasChanges,
   UNCHECKED,
-  versionOf,
   type Entry,
   errorMessage,
-  hasDatabase,
   isDeclaredApp,
   isMessage,
   Replica,
@@ -18,16 +16,11 @@ import {
   textOf,
 } from '@lolraft/app/internal';
 import { type AppliedCommand, type CodedApp, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
-import { hosted } from '../legacy/class-app/hosted.js';
-import type { App } from '../legacy/class-app/types.js';
+import { refuseClassApp } from '../refuse-class-app.js';
 import { isShardedApp } from '../sharded-app/sharded-app.js';
 import { bytesOf, show } from './difference.js';
 import { AppTestError } from './errors.js';
-import { guard } from './guard.js';
 import type { UsedCalls } from './deploys/used-calls.js';
-
-/** A declared app, or a function that creates a class app. */
-export type Code = DeclaredApp | (() => App);
 
 const ALL_KEYS = [{ from: '' }];
 const PIECE_BYTES = 16 * 1024;
@@ -45,17 +38,18 @@ export interface Step {
 export interface InstanceOptions extends Omit<ReplicaOptions, 'guard'> {
   /** Whether the app runs as one shard that has all keys. */
   readonly isSharded?: boolean;
-  /** Gets the commands of a declared app. */
+  /** Gets the commands. */
   readonly calls?: UsedCalls | undefined;
-  /** Gets each use of a forbidden function, and the index of the entry that was being applied. */
-  readonly report: (error: AppTestError, index?: number) => void;
 }
 
 /** @throws {InvalidArgumentError} */
 export function checkCode(subject: string, code: unknown): void {
   if (isShardedApp(code)) throw new InvalidArgumentError(`${subject} needs an app without shards`);
-  if (typeof code === 'function' ? /^class\b/.test(String(code)) : !isDeclaredApp(code))
-    throw new InvalidArgumentError(`${subject} needs the result of defineApp, or a function such as () => new Bank()`);
+  if (isDeclaredApp(code)) return;
+  // A class app came as a function that creates it.
+  const isFactory = typeof code === 'function' && !/^class\b/.test(String(code));
+  refuseClassApp(subject, isFactory ? (code as () => unknown)() : code);
+  throw new InvalidArgumentError(`${subject} needs the result of defineApp`);
 }
 
 export function describeStep({ index, kind, name, input }: Step): string {
@@ -64,14 +58,12 @@ export function describeStep({ index, kind, name, input }: Step): string {
   return `the command ${name}(${input === '' ? '' : show(decode(input))})${kind === 'timer' ? ' of a timer' : ''}`;
 }
 
-/** One copy of an app. With a log of calls, its commands, migrations and initial state run under `guard`. */
+/** One copy of an app. */
 export class Instance {
   readonly app: CodedApp<unknown, unknown>;
-  /** Undefined for a class app. */
-  readonly replica: Replica | undefined;
+  readonly replica: Replica;
   /** The last error thrown by a command. Callers get only its message. */
   thrown: unknown;
-  readonly #report: InstanceOptions['report'];
   readonly #shard: ShardReplica | undefined;
   readonly #calls: UsedCalls | undefined;
   #step: Step | undefined;
@@ -80,27 +72,17 @@ export class Instance {
   /** The error that `migrate` threw in the leader's trial. */
   #trialError: { readonly error: unknown } | undefined;
 
-  /** @throws {InvalidArgumentError} if the app cannot work. @throws {AppTestError} `NONDETERMINISTIC` */
-  constructor(code: Code, { report, calls, isSharded = false, ...options }: InstanceOptions) {
-    this.#report = report;
+  /** @throws {InvalidArgumentError} if the app cannot work. */
+  constructor(app: DeclaredApp, { calls, isSharded = false, ...options }: InstanceOptions) {
     this.#calls = calls;
-    if (typeof code === 'function') {
-      const app = guard('the constructor of the app', report, code);
-      this.app = hosted(app, options.log);
-      const apply = app.apply.bind(app);
-      const value: App['apply'] = (command, context) => this.#guard(() => apply(command, context));
-      Object.defineProperty(app, 'apply', { value, configurable: true });
-    } else {
-      if (!hasDatabase(code) && versionOf(code).migrations === undefined) guard('state()', report, code.state);
-      const guarded: ReplicaOptions = { ...options, guard: (run) => this.#guard(run) };
-      if (isSharded) this.#shard = new ShardReplica(code, { ...guarded, serves: () => true, held: () => ALL_KEYS });
-      this.replica = this.#shard?.replica ?? new Replica(code, guarded);
-      this.app = this.#recording(this.replica.app);
-    }
+    const guarded: ReplicaOptions = { ...options, guard: (run) => this.#guard(run) };
+    if (isSharded) this.#shard = new ShardReplica(app, { ...guarded, serves: () => true, held: () => ALL_KEYS });
+    this.replica = this.#shard?.replica ?? new Replica(app, guarded);
+    this.app = this.#recording(this.replica.app);
   }
 
   get replicatesChanges(): boolean {
-    return this.replica?.machine.mode === 'changes';
+    return this.replica.machine.mode === 'changes';
   }
 
   /** An entry with changes lacks a long input, so this records the calls before they are evaluated. */
@@ -125,7 +107,7 @@ export class Instance {
     if (input === undefined) return;
     if (entry.type === 'command' && entry.version !== UNCHECKED) this.#calls.add({ ...call, name: entry.name, input });
     if (entry.type !== 'fire' || entry.error !== undefined) return;
-    const timer = this.replica?.machine.tasks.get(entry.key ?? '', entry.id);
+    const timer = this.replica.machine.tasks.get(entry.key ?? '', entry.id);
     if (timer !== undefined)
       this.#calls.add({ ...call, name: timer.name, input: entry.hasInput === true ? input : timer.input });
   }
@@ -135,11 +117,15 @@ export class Instance {
     const shard = this.#shard;
     // An import ends the pause of a migration, and would do so only in this copy.
     if (shard === undefined || shard.replica.machine.meta.pausedFor !== undefined) return;
+    const { machine } = shard.replica;
+    const { base } = machine.meta;
     for (let from: string | undefined = ''; from !== undefined; ) {
       const { bytes, next } = shard.exportKeys({ from }, PIECE_BYTES);
       shard.importKeys({ from, to: next }, bytes);
       from = next;
     }
+    // An import makes earlier evaluations stale. This one is in no log, so the leader's changes must still apply.
+    machine.meta = { ...machine.meta, base };
     shard.servingChanged(ALL_KEYS);
   }
 
@@ -156,7 +142,6 @@ export class Instance {
    * @throws {AppTestError} `MIGRATION_FAILED`
    */
   checkTasks(old?: DeclaredApp): void {
-    if (this.replica === undefined) return;
     const { latest, rules, tasks } = this.replica.machine;
     try {
       if (rules === latest) new TaskDraft(tasks).check(latest.app, old, () => true);
@@ -178,24 +163,22 @@ export class Instance {
     }
   }
 
-  /** A view of the present state. Undefined for a class that has only `fold`. */
-  state(): SnapshotSource | undefined {
-    return this.replica === undefined ? this.app.snapshot?.() : this.replica.machine.snapshot();
+  /** A view of the present state. */
+  state(): SnapshotSource {
+    return this.replica.machine.snapshot();
   }
 
   /** The bytes of `state`, whose view is taken at once. */
-  async stateBytes(): Promise<Buffer | undefined> {
+  async stateBytes(): Promise<Buffer> {
     const state = this.state();
-    return state && bytesOf(state).finally(() => state.release?.());
+    return bytesOf(state).finally(() => state.release?.());
   }
 
   #guard<T>(run: () => T): T {
-    const step = this.#step;
-    const subject = step === undefined || step.kind === 'migration' ? 'migrate' : `the command ${step.name}`;
     try {
-      return this.replicatesChanges ? run() : guard(subject, (error) => this.#report(error, step?.index), run);
+      return run();
     } catch (error) {
-      if (step === undefined && !this.replicatesChanges) this.#trialError = { error };
+      if (this.#step === undefined && !this.replicatesChanges) this.#trialError = { error };
       else this.thrown = error;
       throw error;
     }
@@ -208,7 +191,7 @@ export class Instance {
       this.#loggedFailure = { index, error: entry.failure.error };
     if (entry.type === 'command') return { index, kind: 'command', name: entry.name, input };
     if (entry.type === 'upgrade') return { index, kind: 'migration', name: `version ${entry.target.version}`, input };
-    const timer = entry.type === 'fire' ? this.replica?.machine.tasks.get(entry.key ?? '', entry.id) : undefined;
+    const timer = entry.type === 'fire' ? this.replica.machine.tasks.get(entry.key ?? '', entry.id) : undefined;
     if (timer !== undefined) return { index, kind: 'timer', name: timer.name, input: timer.input };
     return { index, kind: 'other', name: entry.type, input };
   }

@@ -116,11 +116,6 @@ export class Nodes {
     for (const member of this.#members.toSorted((a, b) => rank(a) - rank(b))) await this.#restart(member, how);
   }
 
-  /** Drops the logs, so that the next deploy needs no older version. */
-  async compact(): Promise<void> {
-    await this.run(Promise.all([...this.#nodes.values()].map(({ group }) => group.compact())));
-  }
-
   /** Lets the Raft clock run until the promise is settled. */
   async run<T>(promise: Promise<T>): Promise<T> {
     let isSettled = false;
@@ -147,7 +142,7 @@ export class Nodes {
     const nodes = [...this.#nodes.values()];
     this.#nodes.clear();
     await this.run(Promise.all(nodes.map(({ raft }) => raft.close())));
-    for (const { instance } of nodes) await instance.replica?.machine.engine?.close();
+    for (const { instance } of nodes) await instance.replica.machine.engine?.close();
   }
 
   #leader(): Node | undefined {
@@ -175,7 +170,7 @@ export class Nodes {
     const leads = node === this.#leader();
     this.#nodes.delete(member.id);
     if (node !== undefined) await this.run(leads ? node.raft.shutdown() : node.raft.close());
-    await node?.instance.replica?.machine.engine?.close();
+    await node?.instance.replica.machine.engine?.close();
     await this.#start(member, `${member.id} (${how})`);
     await this.until(() => this.#agree());
   }
@@ -224,7 +219,7 @@ export class Nodes {
         commands.map((command) => {
           const { step, response } = instance.apply(command);
           this.comparison.record(label, instance, step, response);
-          this.history.record(command, response);
+          this.history.record(command);
           this.#onApplied();
           return response;
         }),

@@ -3,13 +3,11 @@ import { isDeclaredApp, type KeyFunctions, type MigrationReport, queueOf, refuse
 import { InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
 import { aLog, readLog, toMilliseconds, checkOptionNames, type OptionNames } from '@lolraft/raft-core/internal';
 import { parseDate } from '@lolraft/node/internal';
-import { AppClient } from '../legacy/class-app/client.js';
-import type { App } from '../legacy/class-app/types.js';
 import { type AppWithKeys, isShardedApp, noSqlite } from '../sharded-app/sharded-app.js';
 import { Cluster, type ClusterSettings } from './cluster.js';
 import { ClusterClient } from './cluster-client.js';
 import { readPrint } from './deploys/reports.js';
-import { checkCode, type Code } from './instance.js';
+import { checkCode } from './instance.js';
 import { warnOnConsole } from '../open-client.js';
 
 export interface TestClusterOptions {
@@ -27,8 +25,8 @@ export interface TestClusterOptions {
 
 export interface DeployOptions {
   /**
-   * For a cluster that replicates changes. False says that all nodes stop for this deploy, so the previous build need
-   * not work on the migrated data. Default: true.
+   * False says that all nodes stop for this deploy, so the previous build need not work on the migrated data.
+   * Default: true.
    */
   readonly rolling?: boolean | undefined;
   /** Prints what each migration has done. Warnings are always printed. Default: false. */
@@ -36,12 +34,10 @@ export interface DeployOptions {
 }
 
 type ClusterFor<A> = unknown extends A
-  ? ClassTestCluster<A & App>
-  : A extends DeclaredApp
-    ? TestCluster<A>
-    : A extends AppWithKeys<infer Declared>
-      ? ShardedTestCluster<Declared>
-      : ClassTestCluster<A extends (() => infer Instance extends App) ? Instance : App>;
+  ? TestCluster<A & DeclaredApp>
+  : A extends AppWithKeys<infer Declared>
+    ? ShardedTestCluster<Declared>
+    : TestCluster<A & DeclaredApp>;
 
 const OPTIONS: OptionNames<TestClusterOptions> = { now: true, seed: true, timeout: true, log: true, sqlite: true };
 const DEFAULT_NOW = Date.UTC(2030, 0, 1);
@@ -53,8 +49,7 @@ const MAX_TIMEOUT = 2 ** 31 - 1;
  * Starts three nodes in memory, with a clock that only `advance` moves.
  *
  * A write resolves when the effects and timers that are due have run. Then one node has restarted from a snapshot,
- * another has replayed its log, and all three were compared. The write rejects with an `AppTestError` if they differ,
- * or if an app that logs calls has used a function such as `Date.now()`.
+ * another has replayed its log, and all three were compared. The write rejects with an `AppTestError` if they differ.
  * @throws {InvalidArgumentError | AppTestError}
  */
 export function testCluster<A extends DeclaredApp>(
@@ -66,28 +61,23 @@ export function testCluster<A extends DeclaredApp>(
   app: AppWithKeys<A>,
   options?: OptionsInput<Omit<TestClusterOptions, 'sqlite'>>,
 ): Promise<ShardedTestCluster<A>>;
-/** The same for a class with `state` and `apply`. `create` returns a new instance for each start of a node. */
-export function testCluster<A extends App>(
-  create: () => A,
-  options?: OptionsInput<TestClusterOptions>,
-): Promise<ClassTestCluster<A>>;
 /** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong option. */
 export function testCluster<A>(
-  app: A extends Code | AppWithKeys ? A : () => App,
+  app: A extends DeclaredApp | AppWithKeys ? A : DeclaredApp,
   options?: unknown extends A
     ? TestClusterOptions
     : OptionsInput<A extends AppWithKeys ? Omit<TestClusterOptions, 'sqlite'> : TestClusterOptions>,
 ): Promise<ClusterFor<A>>;
 export async function testCluster(
-  app: Code | AppWithKeys,
+  app: DeclaredApp | AppWithKeys,
   options: OptionsInput<TestClusterOptions> = {},
-): Promise<TestCluster<DeclaredApp> | ShardedTestCluster<DeclaredApp> | ClassTestCluster<App>> {
+): Promise<TestCluster<DeclaredApp> | ShardedTestCluster<DeclaredApp>> {
   const { app: code, keys } = isShardedApp(app) ? app : { app, keys: undefined };
   if (keys !== undefined && options.sqlite !== undefined) throw noSqlite();
   checkCode('testCluster', code);
   const cluster = new Cluster(code, settingsOf(options), keys !== undefined);
   await cluster.start();
-  return typeof code === 'function' ? new ClassTestCluster(cluster) : new TestCluster(code, cluster, keys);
+  return new TestCluster(code, cluster, keys);
 }
 
 function settingsOf(options: OptionsInput<TestClusterOptions>): ClusterSettings {
@@ -134,7 +124,7 @@ async function deploy<B extends DeclaredApp>(
  * A second `handle` or `cron` with the same name replaces the first.
  */
 export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implements Background<A> {
-  /** With `replicate: 'changes'`: what each migration has done in the `deploy` that has returned this object. */
+  /** What each migration has done in the `deploy` that has returned this object. */
   readonly migrations: readonly MigrationReport[];
   readonly #cluster: Cluster;
 
@@ -182,10 +172,10 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
 
   /**
    * Restarts the nodes one by one with new code, and waits until it takes effect. Handlers stay registered.
-   * With `replicate: 'changes'`, it first repeats the test's calls with the previous build on migrated copies.
+   * It first repeats the test's calls with the previous build on migrated copies.
    * @returns the same cluster with the types of the new code. This object remains usable as a client with the old
    * code.
-   * @throws {AppTestError} such as `MIGRATION_FAILED`. After a failed migration, the cluster runs the old code again.
+   * @throws {AppTestError} such as `MIGRATION_FAILED`, also for another `version`. The cluster then runs the old code.
    */
   deploy<B extends DeclaredApp>(app: B, options?: DeployOptions): Promise<TestCluster<B>> {
     return deploy(this.#cluster, app, options);
@@ -198,32 +188,7 @@ export class TestCluster<A extends DeclaredApp> extends DeclaredClient<A> implem
 }
 
 /** A sharded app on three nodes in memory. */
-export interface ShardedTestCluster<A extends DeclaredApp>
-  extends Omit<TestCluster<A>, 'lead' | 'deploy' | 'client' | 'migrations'> {
+export interface ShardedTestCluster<A extends DeclaredApp> extends Omit<TestCluster<A>, 'lead' | 'deploy' | 'client'> {
   /** As `TestCluster.deploy`, for the result of `shardApp`. */
-  deploy<B extends DeclaredApp>(app: AppWithKeys<B>): Promise<ShardedTestCluster<B>>;
-}
-
-/**
- * A class app on three nodes in memory.
- * @legacy Use `defineApp` and `TestCluster`.
- */
-export class ClassTestCluster<A extends App> extends AppClient<A> {
-  readonly #cluster: Cluster;
-
-  /** @internal Use `testCluster`. */
-  constructor(cluster: Cluster) {
-    super(new ClusterClient(cluster));
-    this.#cluster = cluster;
-    cluster.clients.add(this.client);
-  }
-
-  /** Deploys a declared app whose `previous` is `classApp` of this class: see `TestCluster.deploy`. */
-  deploy<B extends DeclaredApp>(app: B): Promise<TestCluster<B>> {
-    return deploy(this.#cluster, app);
-  }
-
-  override close(): Promise<void> {
-    return this.#cluster.close();
-  }
+  deploy<B extends DeclaredApp>(app: AppWithKeys<B>, options?: DeployOptions): Promise<ShardedTestCluster<B>>;
 }

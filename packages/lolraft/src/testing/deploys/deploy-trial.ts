@@ -26,7 +26,7 @@ interface TrialOptions extends CopyOptions, DeploySettings {
   readonly history: History;
 }
 
-/** Tries the deploys of a test cluster that replicates changes. It uses copies, because no migration can be undone. */
+/** Tries the deploys of a test cluster. It uses copies, because no migration can be undone. */
 export class DeployTrial {
   readonly calls = new UsedCalls();
   /** Each build that has run, with the index at which a deploy was tried on it. */

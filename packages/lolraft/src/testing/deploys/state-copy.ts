@@ -17,13 +17,15 @@ export interface CopyOptions {
   readonly sqlite: string | undefined;
   /** Milliseconds since 1970. */
   readonly now: number;
+  /** Whether migrations run once for each shard key. */
+  readonly isSharded?: boolean;
 }
 
 export async function* piecesOf(state: Pick<SnapshotSource, 'read'>): AsyncGenerator<Uint8Array> {
   yield* state.read();
 }
 
-/** A state that has a log of changes, with one build and outside of any cluster. */
+/** A state with one build, outside of any cluster. */
 export class StateCopy implements AsyncDisposable {
   readonly app: DeclaredApp;
   readonly sqlite: string | undefined;
@@ -33,11 +35,17 @@ export class StateCopy implements AsyncDisposable {
   readonly #clock: ManualClock;
   #index = 0;
 
-  constructor(app: DeclaredApp, { sqlite, now }: CopyOptions) {
+  constructor(app: DeclaredApp, { sqlite, now, isSharded = false }: CopyOptions) {
     this.app = app;
     this.sqlite = sqlite;
     this.#clock = new ManualClock(new EventLoop(), now);
-    this.#replica = new Replica(app, { workers: new Workers(app), log: this.#runner.log, clock: this.#clock, sqlite });
+    this.#replica = new Replica(app, {
+      workers: new Workers(app),
+      log: this.#runner.log,
+      clock: this.#clock,
+      sqlite,
+      serves: isSharded ? () => true : undefined,
+    });
     this.machine = this.#replica.machine;
   }
 
