@@ -22,7 +22,6 @@ function addToWallet(db: ReturnType<typeof state>, user: string, amount: number)
 
 export const app = defineApp({
   name: 'seats',
-  replicate: 'changes',
   state,
   input: { signUp: Account, topUp: User, book: Booking, cancel: Booking },
   commands: {

@@ -1,17 +1,18 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { defineApp, start } from '../src/index.js';
+import { start } from '../src/index.js';
 import { testNodes } from './support/cluster.js';
+import { defineReleased } from './support/released.js';
 
 const bankWith = (fee: number) =>
-  defineApp({
+  defineReleased({
     name: 'bank',
     state: () => ({ balance: 0 }),
     commands: { add: (state, amount: number) => (state.balance += amount - fee) },
     queries: { balance: (state) => state.balance },
   });
 
-describe('a node whose replay differs', () => {
+describe('a node whose replay of calls differs', () => {
   const nodes = testNodes();
   async function run(fee: number, repair = true) {
     nodes.lines = [];

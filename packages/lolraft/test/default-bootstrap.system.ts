@@ -7,7 +7,6 @@ import { failure, freeMembers, init, testNodes } from './support/cluster.js';
 
 const app = defineApp({
   name: 'counter',
-  replicate: 'changes',
   state: () => ({ count: 0 }),
   commands: { add: (state, amount: number) => (state.count += amount) },
 });

@@ -10,7 +10,6 @@ type State = ReturnType<typeof state>;
 
 const shop = defineApp({
   name: 'shop',
-  replicate: 'changes',
   state,
   commands: { add: ({ users }, row: Row) => void users.set(users.size, row) },
 });

@@ -12,7 +12,6 @@ import { failure } from './support/failure.js';
 describe('a node of start beyond loopback', () => {
   const app = defineApp({
     name: 'counter',
-    replicate: 'changes',
     state: () => ({ count: 0 }),
     commands: { add: (state) => ++state.count },
   });

@@ -1,10 +1,15 @@
 import { rejects } from 'node:assert/strict';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { asReleased } from '@lolraft/app/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { defineApp, start } from '../../src/index.js';
+import { defineApp } from '../../src/index.js';
+import { defineReleased } from '../support/released.js';
 import { ArchivedCluster, notes, notesWith } from './support.js';
+
+/** Logs calls. */
+const oldNotes = (suffix = '') => asReleased(notesWith(suffix));
 
 function damage(file: string): void {
   const bytes = readFileSync(file);
@@ -63,9 +68,9 @@ describe('a restore from an archive', function () {
     expect(await cluster.restored({ before })).to.deep.equal(rows);
   });
 
-  it('refuses code that gives other results than the log records, unless that is accepted', async () => {
+  it('refuses code that gives other results than a log of calls records, unless that is accepted', async () => {
     await using cluster = new ArchivedCluster();
-    const node = await cluster.start();
+    const node = await cluster.start('n1', {}, oldNotes());
     const index = await cluster.add(node, 'a');
     await until(() => node.raft.status().appliedIndex >= index + 2, 'a mark and its report');
     await cluster.loseDisks();
@@ -75,10 +80,10 @@ describe('a restore from an archive', function () {
     expect(cluster.output).to.include(`"raftctl archive log": ${index} to `);
   });
 
-  it('needs no older code after a hot fix without a version', async () => {
+  it('needs no older code after a hot fix on a log of calls', async () => {
     await using cluster = new ArchivedCluster();
     let rows: string[] = [];
-    for (const [i, app] of [notes, notesWith('!')].entries()) {
+    for (const [i, app] of [oldNotes(), oldNotes('!')].entries()) {
       const node = await cluster.start('n1', {}, app);
       const index = await cluster.add(node, 'a');
       await until(() => node.raft.status().appliedIndex >= index + 2, 'a mark and its report');
@@ -89,9 +94,22 @@ describe('a restore from an archive', function () {
     expect(await cluster.restored({}, notesWith('!'))).to.deep.equal(rows);
   });
 
-  it('migrates an earlier point only with consent', async () => {
+  it('gives the stored rows to edited code, and migrates an earlier point only with consent', async () => {
     await using cluster = new ArchivedCluster();
     const node = await cluster.start();
+    await cluster.add(node, 'a');
+    const before = await cluster.add(node, 'b');
+    const rows = await node.queries.all();
+    await cluster.loseDisks();
+    expect(await cluster.restored({}, notesWith('!'))).to.deep.equal(rows);
+    const next = defineApp({ ...notes, migrations: { shout: { rows: { rows: (row: string) => `${row}!` } } } });
+    await rejects(cluster.restored({ before }, next), /this code runs the migration shout on the restored state/);
+    expect(await cluster.restored({ before, migrate: true }, next)).to.deep.equal([`${rows[0]}!`]);
+  });
+
+  it('migrates an earlier point of a log of calls only with consent', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start('n1', {}, oldNotes());
     await cluster.add(node, 'a');
     const before = await cluster.add(node, 'b');
     await cluster.loseDisks();
@@ -180,34 +198,15 @@ describe('a restore from an archive', function () {
     expect(await cluster.restored({ before })).to.deep.equal([]);
   });
 
-  it('needs no older version of the app after a deploy', async () => {
+  it('needs no older version of the app after a deploy on a log of calls', async () => {
     await using cluster = new ArchivedCluster();
-    await cluster.add(await cluster.start(), 'a');
+    await cluster.add(await cluster.start('n1', {}, oldNotes()), 'a');
     await cluster.stop('n1');
-    const node = await cluster.start('n1', {}, defineApp({ ...notes, version: 2, previous: notes }));
+    const node = await cluster.start('n1', {}, defineReleased({ ...notes, version: 2, previous: notes }));
     await until(async () => (await cluster.backups())[0]?.version === '2', 'a backup of version 2');
     await cluster.add(node, 'b');
     const rows = await node.queries.all();
     await cluster.loseDisks();
     expect(await cluster.restored({}, defineApp({ ...notes, version: 2 }))).to.deep.equal(rows);
-  });
-
-  it('works for a class app', async () => {
-    class Counter {
-      state = { count: 0 };
-      apply(step: number): number {
-        return (this.state.count += step);
-      }
-    }
-    await using cluster = new ArchivedCluster();
-    const options = { ...cluster.options('n1'), cluster: 'counter' };
-    {
-      await using node = await start({ ...options, app: new Counter(), backup: cluster.backup });
-      await until(async () => (await cluster.backups()).length > 0, 'the first backup');
-      await node.write(3);
-    }
-    await cluster.loseDisks();
-    await using node = await start({ ...options, app: new Counter(), restore: { from: cluster.archive } });
-    expect(await node.write(1)).to.equal(4);
   });
 });

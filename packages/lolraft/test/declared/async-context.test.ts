@@ -16,7 +16,7 @@ function record(what: string): true {
   return true;
 }
 
-const calls = defineApp({
+const plain = defineApp({
   name: 'contexts',
   state: () => ({ rows: new Table<string, boolean>() }),
   input: { add: z.string().refine(() => record('schema')) },
@@ -34,11 +34,10 @@ const calls = defineApp({
   },
   queries: { has: ({ rows }, key: string) => record('query') && rows.has(key) },
 });
-const changes = defineApp({ ...calls, replicate: 'changes' });
-const shards = shardApp(calls, { add: String, finish: String, crash: String, has: String });
+const shards = shardApp(plain, { add: String, finish: String, crash: String, has: String });
 const log = (): void => void record('log');
 
-type Node = Pick<DeclaredNode<typeof calls>, 'commands' | 'queries' | 'watch' | 'handle'>;
+type Node = Pick<DeclaredNode<typeof plain>, 'commands' | 'queries' | 'watch' | 'handle'>;
 
 async function expectNoStores(node: Node, ...more: string[]): Promise<void> {
   storage.run(' in handle', () => node.handle('mail', () => record('effect')));
@@ -65,11 +64,11 @@ describe('the AsyncLocalStorage of a request', () => {
 
   async function startInRequest(app: unknown) {
     nodes.members = await freeMembers(['n1']);
-    const options = { ...nodes.options('n1'), app: app as typeof calls, log };
+    const options = { ...nodes.options('n1'), app: app as typeof plain, log };
     return nodes.adopt(await storage.run(' in start', () => start(options)));
   }
 
-  for (const [name, app] of Object.entries({ calls, changes, shards }))
+  for (const [name, app] of Object.entries({ 'one group': plain, shards }))
     it(`reaches no work of a node with ${name}`, async () => {
       const node = await startInRequest(app);
       storage.run(' in cron', () => node.cron('tick', '* * * * * *', () => record('cron')));
@@ -77,12 +76,12 @@ describe('the AsyncLocalStorage of a request', () => {
     });
 
   it('reaches no work of a test cluster', async () => {
-    await using cluster = await testCluster(changes, { log });
+    await using cluster = await testCluster(plain, { log });
     await expectNoStores(cluster);
   });
 
   it('does not reach the work of lead, whose own store reaches no other work', async () => {
-    const node = await startInRequest(calls);
+    const node = await startInRequest(plain);
     await node.commands.finish('z');
     const work = (): void => {
       record('lead');

@@ -1,13 +1,15 @@
+import { asReleased } from '@lolraft/app/internal';
 import { blockLoop, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { classApp, connect, defineApp, start, Table } from '../../src/index.js';
-import { freeMembers } from '../support/cluster.js';
-import { afterClass, Bank, v1, v2 } from './support/bank.js';
+import { connect, Table } from '../../src/index.js';
+import { defineReleased } from '../support/released.js';
+import * as versions from './support/bank.js';
 import { rejection, Service } from './support/service.js';
 
+const [v1, v2] = [asReleased(versions.v1), asReleased(versions.v2)];
 const LONG = { timeout: 120_000 };
 
-describe('the second deploy', function () {
+describe('the second deploy on a log of calls', function () {
   this.timeout(300_000);
 
   it('logs the members that it waits for, and reports why a new command cannot run', async () => {
@@ -28,7 +30,7 @@ describe('the second deploy', function () {
 
   it('serves reads while the leader, and then the follower, migrate their rows', async () => {
     const rows = 400;
-    const first = defineApp({
+    const first = defineReleased({
       name: 'bank',
       state: () => ({ rows: new Table(Array.from({ length: rows }, (_, n) => [n, 1])) }),
       commands: { touch: () => undefined },
@@ -42,7 +44,7 @@ describe('the second deploy', function () {
     };
     await using service = await Service.of(first, 2);
     await service.node.commands.touch();
-    const second = defineApp({
+    const second = defineReleased({
       ...first,
       version: 2,
       previous: first,
@@ -56,7 +58,7 @@ describe('the second deploy', function () {
   });
 
   it('stores the fields apart once they are large', async () => {
-    const notes = defineApp({
+    const notes = defineReleased({
       name: 'bank',
       state: () => ({ notes: new Set<string>() }),
       commands: { add: (state, note: string) => state.notes.add(note).size },
@@ -79,7 +81,7 @@ describe('the second deploy', function () {
       old.payments.clear();
       throw new Error('no such column');
     };
-    await service.deploy(defineApp({ ...v2, previous: v1, migrate }));
+    await service.deploy(defineReleased({ ...v2, previous: v1, migrate }));
     await until(async () => (await service.node.status()).upgradeError === 'no such column', 'the error');
     const { problems = [] } = await service.node.client.status();
     expect(problems.map(({ text }) => text).join()).to.include('the last migration has failed');
@@ -96,10 +98,10 @@ describe('the second deploy', function () {
   it('warns of a migration that is added to the version in force, but not of one that is removed', async () => {
     await using service = await Service.of(v2, 2);
     await service.node.commands.pay('a');
-    await service.deploy(defineApp({ ...v2 }));
+    await service.deploy(defineReleased({ ...v2 }));
     await service.node.commands.pay('b');
     expect(service.lines.join()).not.to.include('the migration to');
-    await service.deploy(defineApp({ ...v2, previous: v1, migrate: (old) => ({ ...old, migrated: 9 }) }), ['n1']);
+    await service.deploy(defineReleased({ ...v2, previous: v1, migrate: (old) => ({ ...old, migrated: 9 }) }), ['n1']);
     await service.node.commands.pay('c');
     await service.logged('n1: the migration to version 2 has changed');
   });
@@ -109,7 +111,7 @@ describe('the second deploy', function () {
     await service.node.commands.pay('a');
     // The same source text, as if a function that migrate calls were corrected.
     const withFees = (fees: number) =>
-      defineApp({ ...v2, previous: v1, migrate: (old) => ({ ...old, migrated: Number(BigInt(fees)) }) });
+      defineReleased({ ...v2, previous: v1, migrate: (old) => ({ ...old, migrated: Number(BigInt(fees)) }) });
     await service.deploy(withFees(0.5));
     await until(async () => (await service.node.status()).upgradeError !== undefined, 'the error');
     await service.deploy(withFees(7), ['n1']);
@@ -133,7 +135,7 @@ describe('the second deploy', function () {
       throw new Error('too slow');
     };
     const handOvers: Promise<void>[] = [];
-    await service.deploy(defineApp({ ...v2, previous: v1, migrate }));
+    await service.deploy(defineReleased({ ...v2, previous: v1, migrate }));
     await using bank = connect(v1, service.addresses, LONG);
     await until(async () => (await bank.status()).upgradeError === 'too slow', 'the error');
     expect((await bank.commands.pay('b')).version).to.equal(1);
@@ -142,13 +144,13 @@ describe('the second deploy', function () {
   });
 
   it('does not remove a command for which timers wait', async () => {
-    const remind = defineApp({
+    const remind = defineReleased({
       ...v1,
       commands: { ...v1.commands, remind: (_state, _input, { after }) => after(2 ** 40, 'remind') },
     });
     await using service = await Service.of(remind, 1);
     await service.node.commands.remind();
-    await service.deploy(defineApp({ ...v1, version: 2, previous: remind }));
+    await service.deploy(defineReleased({ ...v1, version: 2, previous: remind }));
     await service.logged('timers wait for the command remind');
   });
 
@@ -163,7 +165,7 @@ describe('the second deploy', function () {
   it('moves an open watch away from a leader whose state is not kept, and gives it the kept result', async () => {
     const faulty = { id: '' };
     const appOf = (id: string) =>
-      defineApp({
+      defineReleased({
         name: 'count',
         state: () => ({ count: 0 }),
         commands: { add: (state) => (state.count += id === faulty.id ? 100 : 1) },
@@ -186,7 +188,7 @@ describe('the second deploy', function () {
 
   for (const isChanged of [false, true])
     it(`${isChanged ? 'stops a changed' : 'stops no'} follower if a command reads the clock`, async () => {
-      const appOf = (add: () => number) => defineApp({ name: 'clock', state: () => ({}), commands: { add } });
+      const appOf = (add: () => number) => defineReleased({ name: 'clock', state: () => ({}), commands: { add } });
       const skewed = (skew: number) => appOf(() => Math.sign(Date.now()) + skew);
       await using service = await Service.of(skewed(0), 2);
       await service.deploy(isChanged ? appOf(() => -Date.now()) : skewed(1), ['n2']);
@@ -196,7 +198,7 @@ describe('the second deploy', function () {
 
   it('warns of a node that has keys in another order, and lets it serve', async () => {
     const appOf = (isFirst: boolean) =>
-      defineApp({
+      defineReleased({
         name: 'queue',
         state: () => ({ lists: new Table<string, Record<string, true>>() }),
         commands: {
@@ -224,7 +226,7 @@ describe('the second deploy', function () {
       fee = 0;
       return v1.commands.pay(state, id);
     };
-    await service.deploy(defineApp({ ...v1, commands: { pay } }), ['n3']);
+    await service.deploy(defineReleased({ ...v1, commands: { pay } }), ['n3']);
     const { raft } = service.nodes.get('n3')!;
     const repaired = new Promise((resolve) => raft.events.on('repaired', resolve));
     await service.node.commands.pay('b');
@@ -234,55 +236,5 @@ describe('the second deploy', function () {
     );
     await service.makeLeader('n3');
     expect((await service.node.queries.all()).balance).to.equal(202);
-  });
-
-  it('reports code that has changed without a new version', async () => {
-    await using service = await Service.of(v1, 1);
-    await service.node.commands.pay('a');
-    await service.node.raft.takeSnapshot();
-    await service.deploy(defineApp({ ...v1, commands: { pay: (state) => (state.balance += 7) } }));
-    await service.logged('the code of pay has changed, and the version of bank is still 1');
-  });
-});
-
-describe('a class app becomes a declared app', () => {
-  async function startClass(service: Service<typeof afterClass>, id: string) {
-    await service.stop(id);
-    const node = await start({ ...service.options(id), cluster: 'bank', app: new Bank() });
-    service.adopt(node as never);
-  }
-
-  it('node by node, with rollback possible until the last node', async () => {
-    await using service = new Service<typeof afterClass>();
-    service.members = await freeMembers(['n1', 'n2', 'n3']);
-    for (const id of service.ids) await startClass(service, id);
-    await using old = connect<Bank>(service.addresses, LONG);
-    await old.write({ id: 'a' });
-    await service.deploy(afterClass, ['n1', 'n2']);
-    await service.makeLeader('n1');
-    expect(await old.write({ id: 'b' })).to.equal(200);
-    await service.nodes.get('n1')!.raft.takeSnapshot();
-    await startClass(service, 'n1');
-    expect(await old.write({ id: 'c' })).to.equal(300);
-    await service.deploy(afterClass, ['n3', 'n1']);
-
-    await using bank = connect(afterClass, service.addresses, LONG);
-    expect(await bank.commands.pay('d')).to.deep.equal({ version: 1, balance: 401 });
-    expect((await rejection(old.write({ id: 'e' }))).appCode).to.equal('WRONG_APP');
-    await service.deploy(afterClass);
-    expect([...(await bank.queries.all()).payments.keys()]).to.deep.equal(['a', 'b', 'c', 'd']);
-    expect(service.lines.join('\n')).to.not.match(/replica|replay|stopped/);
-  });
-
-  it('and can go back to the class if the migration throws', async () => {
-    await using service = new Service<typeof afterClass>();
-    service.members = await freeMembers(['n1']);
-    await startClass(service, 'n1');
-    await using old = connect<Bank>(service.addresses, LONG);
-    await old.write({ id: 'a' });
-    await service.deploy(defineApp({ ...v1, previous: classApp(() => new Bank()), migrate: (old) => old as never }));
-    await service.logged('returned a state without payments');
-    await startClass(service, 'n1');
-    expect(await old.write({ id: 'b' })).to.equal(200);
   });
 });

@@ -18,8 +18,8 @@ describe('a state at its memory limit', () => {
       await using cluster = await newCluster('n1', 'n2', 'n3');
       const launchAll = (build: keyof typeof BUILDS) =>
         Promise.all(cluster.nodes.map(({ id }) => launch(cluster, id, build, HEAP)));
-      await launchAll('changes');
-      await using app = connect(BUILDS.changes, cluster.addresses, { timeout: TIMEOUT });
+      await launchAll('first');
+      await using app = connect(BUILDS.first, cluster.addresses, { timeout: TIMEOUT });
       const allApply = async () => {
         const { commitIndex } = await app.client.status(await app.client.upToDateNode());
         for (const { id, address } of cluster.nodes)

@@ -9,7 +9,6 @@ interface Order {
 
 export const bank = defineApp({
   name: 'bank',
-  replicate: 'changes',
   state: () => ({ balance: 0, fees: 0 }),
   migrations: { addFees: (state) => void (state.fees = 0) },
   commands: { pay: (state, cents: number) => (state.balance -= cents) },
@@ -17,7 +16,6 @@ export const bank = defineApp({
 
 export const shop = defineApp({
   name: 'shop',
-  replicate: 'changes',
   state: () => ({ orders: new Table<[string, number], Order>(), stock: new Table<string, number>(), total: 0 }),
   migrations: {
     *inSteps(state, { tasks }) {
@@ -60,7 +58,7 @@ export const moved = defineApp({ ...old, replicate: 'changes', previous: old });
 
 /** Only the compiler runs this. */
 export function mistakes(): void {
-  // @ts-expect-error There is no such mode.
+  // @ts-expect-error The option has only one value.
   defineApp({ ...old, replicate: 'rows' });
   // @ts-expect-error SQL belongs into `sqlite`.
   defineApp({ ...bank, migrations: { a: 'DROP TABLE t' } });
@@ -72,7 +70,7 @@ export function mistakes(): void {
   defineApp({ ...shop, commands: { sum: (state) => String(state['sum']) } });
 }
 
-describe('a spread of an app that replicates changes', () => {
+describe('a spread of an app', () => {
   it('has its migrations', () => {
     expect(Object.keys(defineApp({ ...spread }).migrations)).to.deep.equal(['addFees', 'double', 'addLimit']);
   });

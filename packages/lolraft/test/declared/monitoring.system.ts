@@ -63,22 +63,21 @@ async function showsFailures(url: string | undefined, ...rows: string[]): Promis
 }
 
 describe('the status page of each node', () => {
-  for (const replicate of ['calls', 'changes'] as const)
-    it(`names the failed commands of a log of ${replicate}, and counts no check of readiness`, async () => {
-      await using nodes = new LocalCluster();
-      nodes.members = await freeMembers(['n1', 'n2']);
-      const options = { app: defineApp({ ...app, replicate: replicate as 'changes' }), http: 0, statusPage: true };
-      const failedReads: string[] = [];
-      const run = async (id: string) => {
-        const node = nodes.adopt(await start({ ...nodes.options(id), ...options }));
-        node.raft.events.on('readFailed', ({ code }) => failedReads.push(code));
-        await until(() => node.health().ready, `${id} is ready`);
-        await rejects(node.commands.crash(FORGED));
-        await showsFailures(node.httpUrl, 'crash command COMMAND_FAILED 2');
-      };
-      await Promise.all(['n1', 'n2'].map(run));
-      expect(failedReads).to.deep.equal([]);
-    });
+  it('names the failed commands, and counts no check of readiness', async () => {
+    await using nodes = new LocalCluster();
+    nodes.members = await freeMembers(['n1', 'n2']);
+    const options = { app, http: 0, statusPage: true };
+    const failedReads: string[] = [];
+    const run = async (id: string) => {
+      const node = nodes.adopt(await start({ ...nodes.options(id), ...options }));
+      node.raft.events.on('readFailed', ({ code }) => failedReads.push(code));
+      await until(() => node.health().ready, `${id} is ready`);
+      await rejects(node.commands.crash(FORGED));
+      await showsFailures(node.httpUrl, 'crash command COMMAND_FAILED 2');
+    };
+    await Promise.all(['n1', 'n2'].map(run));
+    expect(failedReads).to.deep.equal([]);
+  });
 });
 
 describe('the data of an AppError', () => {

@@ -4,6 +4,7 @@ import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { defineApp, start } from '../../src/index.js';
 import { failure, freeMembers, testNodes } from '../support/cluster.js';
+import { defineReleased } from '../support/released.js';
 
 /** Like Valibot, it quotes the value that it refuses. */
 const password = {
@@ -40,7 +41,7 @@ describe('a private input', () => {
       span: (info: object, run: (end: (error?: Error) => void) => void) =>
         run((error) => void spans.push(info, error?.message)),
     };
-    const first = defineApp({ ...definition, replicate: 'changes', privateInputs: ['signUp'], tracer });
+    const first = defineApp({ ...definition, privateInputs: ['signUp'], tracer });
     // A later build is often a spread of the former.
     const app = defineApp({ ...first, commands });
     nodes.members = { n1: 'ws://127.0.0.1:0' };
@@ -74,7 +75,7 @@ describe('a private input', () => {
   it('keeps the result of an idempotency key through its deploy and its rollback', async () => {
     nodes.members = { n1: 'ws://127.0.0.1:0' };
     for (const [round, privateInputs] of ([[], ['signUp'], []] as const).entries()) {
-      const app = defineApp({ ...definition, replicate: 'changes', privateInputs });
+      const app = defineApp({ ...definition, privateInputs });
       const node = nodes.adopt(await start({ ...nodes.options('n1'), app }));
       for (let key = 0; key <= round; key++)
         expect(await node.commands.signUp('a long password', { idempotencyKey: String(key) })).to.equal(key + 1);
@@ -83,8 +84,8 @@ describe('a private input', () => {
   });
 
   it('waits while the cluster still logs calls', async () => {
-    const previous = defineApp(definition);
-    const app = defineApp({ ...definition, replicate: 'changes', previous, privateInputs: ['signUp'] });
+    const previous = defineReleased(definition);
+    const app = defineApp({ ...definition, privateInputs: ['signUp'] });
     nodes.members = await freeMembers(['n1', 'n2']);
     const [n1] = await Promise.all(
       ['n1', 'n2'].map(async (id) => nodes.adopt(await start({ ...nodes.options(id), app: previous }))),
@@ -101,9 +102,8 @@ describe('a private input', () => {
     expect(contentsOf(nodes.path('n1'))).not.to.include('secret');
   }).timeout(120_000);
 
-  it('needs a log of changes, and the name of a command', () => {
-    expect(() => defineApp({ ...definition, privateInputs: ['signUp'] })).to.throw("needs replicate: 'changes'");
+  it('needs the name of a command', () => {
     // @ts-expect-error: The app has no such command.
-    expect(() => defineApp({ ...definition, replicate: 'changes', privateInputs: ['signup'] })).to.throw('a list of');
+    expect(() => defineApp({ ...definition, privateInputs: ['signup'] })).to.throw('a list of');
   });
 });

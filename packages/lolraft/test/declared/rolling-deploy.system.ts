@@ -23,7 +23,7 @@ describe('a deploy to processes', () => {
     expect(cluster.log('n1')).to.include('last calls: 5, 6');
   });
 
-  it('goes node by node under load, with kills, forwards, back and forwards again', async () => {
+  it('of a version on a log of calls goes node by node under load, with kills, forwards, back and forwards again', async () => {
     await using cluster = await new ProcessCluster().add('n1', 'n2', 'n3');
     const members = Object.fromEntries(cluster.nodes.map(({ id, address }) => [id, address]));
     await using bank = connect(v2, cluster.addresses, LONG);
@@ -71,7 +71,7 @@ describe('a deploy to processes', () => {
     let balance = 0;
     const expected = inOrder.map((_, i) => {
       const version = i < migrated ? 1 : 2;
-      return { version, balance: (balance += 100 + FEES[version]!) };
+      return { version, balance: (balance += 100 + FEES[version]) };
     });
     expect(inOrder).to.deep.equal(expected);
     const payments = new Map([...acknowledged].map(([id, { version }]) => [id, version]));

@@ -1,23 +1,15 @@
-import { classApp, defineApp, Table } from '../../../src/index.js';
+import { defineApp, Table } from '../../../src/index.js';
 
-/** The fee of a payment, by version. Version 0 is the class app. */
-export const FEES = [0, 1, 20];
-
-export class Bank {
-  state = { balance: 0, paid: [] as string[] };
-  apply({ id }: { id: string }) {
-    this.state.paid.push(id);
-    return (this.state.balance += 100);
-  }
-}
+/** The fee of a payment, by version. */
+export const FEES = { 1: 1, 2: 20 };
 
 const state = () => ({ balance: 0, payments: new Table<string, number>() });
 
-function payment(version: number) {
+function payment(version: keyof typeof FEES) {
   return (bank: ReturnType<typeof state>, id: string) => {
     if (bank.payments.has(id)) throw new Error(`${id} was applied twice`);
     bank.payments.set(id, version);
-    return { version, balance: (bank.balance += 100 + FEES[version]!) };
+    return { version, balance: (bank.balance += 100 + FEES[version]) };
   };
 }
 
@@ -35,10 +27,4 @@ export const v2 = defineApp({
   state: () => ({ ...state(), migrated: 0 }),
   migrate: (old) => ({ ...old, migrated: old.payments.size }),
   commands: { pay: payment(2), migrated: (bank) => bank.migrated },
-});
-
-export const afterClass = defineApp({
-  ...v1,
-  previous: classApp(() => new Bank()),
-  migrate: (old) => ({ balance: old.balance, payments: new Table(old.paid.map((id) => [id, 0])) }),
 });

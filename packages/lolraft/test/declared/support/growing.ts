@@ -13,14 +13,12 @@ const commands = {
 const queries = { size: ({ rows }: State) => rows.size };
 
 export const BUILDS = {
-  calls: defineApp({ name, state, commands, queries }),
-  changes: defineApp({ name, state, commands, queries, replicate: 'changes' }),
+  first: defineApp({ name, state, commands, queries }),
   migrated: defineApp({
     name,
     state,
     commands,
     queries,
-    replicate: 'changes',
     migrations: { mark: { rows: { rows: ({ text }) => ({ text: `${text}!` }) } } },
   }),
 };

@@ -5,7 +5,6 @@ import { defineApp, start } from '../../../src/index.js';
 const [id = '', folder = '', members = '', build] = process.argv.slice(2);
 const app = defineApp({
   name: 'counter',
-  replicate: 'changes',
   state: () => ({ count: 0 }),
   migrations: build === 'new' ? { empty: () => undefined } : {},
   commands: { add: (state) => ++state.count },

@@ -2,7 +2,6 @@ import { defineApp, Table } from '../../../src/index.js';
 
 export const before = defineApp({
   name: 'rows',
-  replicate: 'changes',
   state: () => ({ rows: new Table<number, { name: string; cents: number }>() }),
   commands: {
     fill({ rows }, count: number) {
