@@ -1,8 +1,7 @@
 // Only for other packages of lol. These exports are not stable.
-export { areComparable, checkAt, decodeCheck, type Digest, digestOf } from './node/comparison/check-entry.js';
+export { areComparable, checkAt, decodeCheck, type Digest } from './node/comparison/check-entry.js';
 export { avalanche } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
-export { digestState } from './node/comparison/state-scanner.js';
 export { readSessionTable } from './node/snapshots/format/read-session-table.js';
 export { classifyBatch } from './node/group/classify-batch.js';
 export { bootstrapConfiguration, isBootstrapRecord, clusterIdOf } from './node/bootstrap/bootstrap.js';

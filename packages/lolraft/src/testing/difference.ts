@@ -138,7 +138,7 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
   return valueDifference('the snapshot', meta, otherMeta);
 }
 
-/** Snapshots that a class makes itself are not compared: they need not be equal. */
+/** The snapshot of a class app, before its migration, is not compared: those need not be equal. */
 async function classDifference(a: Buffer, b: Buffer): Promise<Difference | undefined> {
   try {
     return valueDifference('state', (await decodeState([a])).state, (await decodeState([b])).state);

@@ -14,7 +14,7 @@ import {
   type StoredGroup,
   type StoredSnapshot,
 } from '@lolraft/raft-core';
-import { isCheckpoint, openResource, type ResourceHeader } from '@lolraft/raft-core/internal';
+import { isCheckpoint, openResource } from '@lolraft/raft-core/internal';
 import { FsSnapshots } from '@lolraft/snapshot-fs';
 import { findRestorePoint, isSqliteFile, listBackups, openArchive, openBundle, SHARDS } from '@lolraft/node/internal';
 import { openBucket } from '../node/open-bucket.js';
@@ -23,7 +23,6 @@ import { warnOnConsole } from '../open-client.js';
 export interface SnapshotData extends StoredSnapshot {
   /** The encoded session table. */
   readonly sessions: readonly Uint8Array[];
-  readonly digests: Pick<ResourceHeader, 'results' | 'checks'>;
 }
 
 /** The snapshot and the log of a data directory, an archive or a backup. */
@@ -118,7 +117,7 @@ async function openSnapshot(
   async function* read(): AsyncGenerator<Uint8Array, void, undefined> {
     yield* (await openResource(open())).state;
   }
-  return { snapshot: { index, term, time, sessions, digests: header, read }, configuration };
+  return { snapshot: { index, term, time, sessions, read }, configuration };
 }
 
 /** Opening a store writes to it, so a copy is opened. */

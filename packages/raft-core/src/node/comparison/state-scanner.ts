@@ -11,7 +11,7 @@ const SMALL_STATE = 64 * 1024;
 const PAUSE_FACTOR = 100;
 
 /** Hashes a view in slices, and releases it. @throws what the app throws. */
-export async function digestState(
+async function digestState(
   view: SnapshotSource,
   slicer: TimeSlicer,
   isCancelled = (): boolean => false,
