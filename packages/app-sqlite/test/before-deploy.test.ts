@@ -14,7 +14,6 @@ const schema = `CREATE TABLE notes (text TEXT, stamp, stars DEFAULT 3, color DEF
 const appOf = (migrations: Record<string, string> = {}) =>
   defineApp({
     name: 'notes',
-    replicate: 'changes',
     state: sqlite({ schema, ...migrations }),
     commands: {
       add(db, text: string) {

@@ -5,9 +5,9 @@ import { defineApp } from 'lolraft';
 import type { Database } from '../src/index.js';
 import { Recording } from '../src/sql/recording.js';
 import { ROWS, sqlApp } from './support/app.js';
-import { type Call, ChangesReplica } from './support/changes-replica.js';
+import { ChangesReplica } from './support/changes-replica.js';
 import { createFile } from './support/plain.js';
-import { TestReplica, textOf } from './support/test-replica.js';
+import { type Call, TestReplica, textOf } from './support/test-replica.js';
 
 /** A list is a transaction. */
 type Script = readonly (string | Script)[];

@@ -201,7 +201,6 @@ const WITH_CHANGES = `
   const { files } = migrations('merged');
   const deployed = defineApp({
     name: 'users',
-    replicate: 'changes',
     state: sqlite({ files: files.filter(({ name }) => !name.endsWith('coupons')) }, (client) => drizzle({ client })),
     commands: { add: (db, email: string) => db.insert(users).values({ email }).returning().get() },
     queries: { users: (db) => db.select().from(users).orderBy(users.email).all() },
@@ -352,7 +351,7 @@ for (const [orm, kit, relations] of [
       expect(() => sqlite({ files })).to.throw('sqlite3 FILE .schema');
       const corrected = files.map(({ name }) => ({ name, sql: schemaOfFile(restore) }));
       const appWith = (...more: typeof files): SqlApp =>
-        defineApp({ ...sqlApp(''), replicate: 'changes', state: sqlite({ files: [...corrected, ...more] }) });
+        defineApp({ ...sqlApp(''), state: sqlite({ files: [...corrected, ...more] }) });
       await using cluster = await Cluster.of(1);
       await cluster.start('n1', { restore }, appWith());
       const { queries } = await cluster.start('n1', {}, appWith({ name: 'age', sql: 'ALTER TABLE a ADD age' }));

@@ -14,7 +14,6 @@ const SCHEMA = 'CREATE TABLE messages (id INTEGER PRIMARY KEY, text TEXT NOT NUL
 
 const inMemory = defineApp({
   name: 'chat',
-  replicate: 'changes',
   state: () => ({ messages: new Table<number, { text: string }>() }),
   effects: { mail: effect<string>() },
   commands: {
@@ -27,7 +26,6 @@ const inMemory = defineApp({
 });
 const inSqlite = defineApp({
   name: 'chat',
-  replicate: 'changes',
   state: sqlite(SCHEMA),
   effects: { mail: effect<string>() },
   commands: {
@@ -88,7 +86,7 @@ describe('an app that grows', function () {
     const init = (cluster: Cluster, from = database, tasks = backup): Promise<unknown> =>
       raftctl('init', '--from', from, '--tasks-from', tasks, '--endpoints', cluster.members['n1']!);
 
-    const unfit = { name: 'chat', replicate: 'changes', state: sqlite(SCHEMA), commands: { other: () => 1 } } as const;
+    const unfit = { name: 'chat', state: sqlite(SCHEMA), commands: { other: () => 1 } } as const;
     for (const [name, refusal] of [
       ['shop', /belong to the app chat, and this code is the app shop/],
       ['chat', /^(?=[^]*timers wait for the command post)(?=[^]*effects of the name mail wait)/],

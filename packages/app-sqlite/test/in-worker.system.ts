@@ -36,7 +36,6 @@ let runs = 0;
 let work: (db: Db) => unknown;
 const app = defineApp({
   name: 'blog',
-  replicate: 'changes',
   state: sqlite(SCHEMA, (client) => drizzle({ client, schema })),
   commands: { change: (db) => work(db) },
   queries: {

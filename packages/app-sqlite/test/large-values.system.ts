@@ -8,7 +8,6 @@ import { Cluster } from './support/cluster.js';
 
 const app = defineApp({
   name: 'files',
-  replicate: 'changes',
   state: sqlite('CREATE TABLE files (id INTEGER PRIMARY KEY, bytes BLOB)'),
   commands: {
     insert: (db, bytes: Uint8Array) => db.prepare('INSERT INTO files (bytes) VALUES (?)').run(bytes),

@@ -19,7 +19,6 @@ const schema = `CREATE TABLE users (id TEXT PRIMARY KEY, name TEXT COLLATE NOCAS
 const appOf = (migrations: Record<string, string> = {}) =>
   defineApp({
     name: 'shop',
-    replicate: 'changes',
     state: sqlite({ schema, ...migrations }),
     commands: { log: (db, what: number) => void db.prepare('INSERT INTO events VALUES (?)').run(what) },
   });

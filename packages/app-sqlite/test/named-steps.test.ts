@@ -21,7 +21,6 @@ function folderOf(files: Files): Migrations {
 /** It is exported, so the build also shows that a program can emit its declaration. */
 export const notes = defineApp({
   name: 'notes',
-  replicate: 'changes',
   state: sqlite({ table: TABLE }, (client) => ({ all: (sql: string) => drizzle({ client }).all(sql) })),
   commands: { all: (db) => db.all('SELECT * FROM t') },
 });
@@ -111,7 +110,7 @@ describe('the declaration of SQLite', () => {
     expect(() => sqlite({ first: TABLE, 2: '' })).to.throw('lists the migration 2 first');
     expect(() => defineApp({ ...notes, migrations: { a: () => undefined } })).to.throw('its migrations are SQL');
     const previous = defineApp({ name: 'notes', state: () => ({}), commands: { add: () => 1 } });
-    expect(() => defineApp({ ...notes, previous })).to.throw('must have the state of previous');
+    expect(() => defineApp({ ...notes, replicate: 'changes', previous })).to.throw('must have the state of previous');
   });
 
   it('explains the comment that drizzle-kit pull writes', () => {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { UnaryMethod } from '@lolraft/raft-core';
 import { expect } from 'chai';
+import { asReleased } from '../src/define-app.js';
 import { errorHook, type FailedCall } from '../src/guard/error-hook.js';
 import { type Incident, Incidents, type Notice } from '../src/guard/incidents.js';
 import { AppError, type Context, defineApp, effect, Table, type Tracer } from '../src/index.js';
@@ -29,7 +30,7 @@ class LowerCase extends AppError {
   override readonly appCode = 'not_found';
 }
 
-const calls = defineApp({
+const bugs = defineApp({
   name: 'bugs',
   state: () => ({ rows: new Table<number>() }),
   effects: { mail: effect() },
@@ -46,7 +47,8 @@ const calls = defineApp({
   },
   queries: { broken: fail, endless: loop, size: ({ rows }) => rows.size },
 });
-const changes = defineApp({ ...calls, replicate: 'changes', timeLimits: { command: 100, query: 100 } });
+const changes = defineApp({ ...bugs, timeLimits: { command: 100, query: 100 } });
+const calls = asReleased(bugs);
 
 describe('an unexpected error', () => {
   it('is logged with its stack, but without most of a huge message', () => {
@@ -105,7 +107,7 @@ describe('an unexpected error', () => {
   });
 
   it('is what an AppError with an invalid code becomes', () => {
-    expect(thrown(() => new TestLog(calls).call('refuse', true)).appCode).to.equal('COMMAND_FAILED');
+    expect(thrown(() => new TestLog(bugs).call('refuse', true)).appCode).to.equal('COMMAND_FAILED');
   });
 
   it('of the hook itself is logged', async () => {
@@ -157,22 +159,20 @@ describe('a time limit', () => {
     const count = (state: { count: number }) => {
       for (;;) state.count += 0;
     };
-    const app = {
+    const app = defineApp({
       name: 'bugs',
       state: () => ({ count: 0 }),
       commands: { add: () => 0, loop: count },
       queries: { count },
-    };
-    for (const replicate of ['calls', 'changes'] as const) {
-      await using cluster = new AppCluster(
-        defineApp({ ...app, replicate: replicate as 'changes', timeLimits: { query: '0.1s' } }),
-        1,
-      );
+      timeLimits: { query: '0.1s' },
+    });
+    for (const each of [app, asReleased(app)]) {
+      await using cluster = new AppCluster(each, 1);
       cluster.replicaOptions = { incidents: new Incidents(undefined) };
       await cluster.start();
       await cluster.client.commands.add();
       const { commands, queries } = cluster.client;
-      for (const call of replicate === 'calls' ? [queries.count] : [queries.count, commands.loop])
+      for (const call of each === app ? [queries.count, commands.loop] : [queries.count])
         expect((await rejection(call())).appCode).to.equal('TIME_LIMIT_EXCEEDED');
     }
   });
@@ -256,7 +256,6 @@ describe('a time limit', () => {
   });
 
   it('is checked by defineApp', () => {
-    expect(() => defineApp({ ...calls, timeLimits: { command: 100 } })).to.throw("needs replicate: 'changes'");
     for (const timeLimits of [
       5,
       null,

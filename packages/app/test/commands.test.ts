@@ -120,7 +120,7 @@ describe('a command that fails changes nothing', () => {
     for (let i = 0; i < 30; i++) thrown(() => log.call('run'));
     expect(log.lines).to.have.lengthOf(11);
     expect(log.lines[10]).to.include('are not logged for a minute');
-    expect(log.lines[0]).to.match(/the command run at index 2 has failed.*commands\.test/s);
+    expect(log.lines[0]).to.match(/the command run at index \d+ has failed.*commands\.test/s);
   });
 });
 
@@ -253,7 +253,7 @@ describe('input', () => {
   });
 
   it('that is damaged, or is an entry of the leader, never enters the log', () => {
-    const log = new TestLog(app);
+    const log = new TestLog(app).begin();
     const request = { type: 'call', app: 'test', cluster: 'test', version: 1, name: 'zod' };
     const payloads = [
       Buffer.from('{"add":1}'),
@@ -322,7 +322,7 @@ describe('the response to a command', () => {
       const { comparison } = log.replica.app;
       const restored = (await log.restore(app)).machine.comparableState();
       const states = await Promise.all([comparison!.state!(), restored].map((state) => bytesOf(state.read())));
-      return [Buffer.from(comparison!.comparedPart!(log.responses[0]!)), ...states].map(String);
+      return [Buffer.from(comparison!.comparedPart!(log.responses.at(-1)!)), ...states].map(String);
     };
     const reversed = <T extends object>(object: T) => Object.fromEntries(Object.entries(object).reverse()) as T;
     expect(await partsOf(reversed)).to.deep.equal(await partsOf((object) => object));
@@ -413,7 +413,7 @@ describe('the response to a command', () => {
     );
     log.call('cancel', 'none');
     log.call('cancel', log.call('set'));
-    expect(log.responses[2]).to.deep.equal(log.responses[0]);
+    expect(log.responses.at(-1)).to.deep.equal(log.responses.at(-3));
   });
 
   it('is the same for equal states, regardless of their history', async () => {

@@ -1,6 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { z } from 'zod';
+import { asReleased } from '../src/define-app.js';
 import { findMigrationError } from '../src/old-log/upgrade.js';
 import { type DeclaredApp, defineApp, effect, Table } from '../src/index.js';
 import { readsClockOrRandom } from '../src/manifest.js';
@@ -31,12 +32,12 @@ const trial = (log: TestLog, app: DeclaredApp) =>
 const inputsOf = ({ machine }: TestLog) => [...machine.tasks.values()].map(({ input }) => decode(input));
 
 function subscribed(...prices: unknown[]): TestLog {
-  const log = new TestLog(first);
+  const log = new TestLog(asReleased(first));
   for (const price of prices) log.call('subscribe', price);
   return log;
 }
 
-describe('waiting tasks in a migration', () => {
+describe('waiting tasks in a migration of a log of calls', () => {
   it('fail the trial if only the new schema refuses them', () => {
     expect(trial(subscribed(5), defineApp(renamed))).to.match(/timers wait for the command renew.*currency/);
     expect(trial(subscribed('never valid'), defineApp(renamed))).to.equal(undefined);
@@ -72,7 +73,7 @@ describe('waiting tasks in a migration', () => {
   });
 });
 
-describe('code that changes without a version', () => {
+describe('code that changes without a version, in a log of calls', () => {
   it('replays with the initial state of the first entry', () => {
     const log = subscribed();
     log.call('take');
@@ -81,7 +82,7 @@ describe('code that changes without a version', () => {
   });
 
   it('takes a snapshot of an initial state that is too large for an entry', () => {
-    const log = new TestLog(defineApp({ ...first, state: () => ({ ...first.state(), text: 'x'.repeat(70_000) }) }));
+    const log = new TestLog(asReleased(defineApp({ ...first, state: () => ({ ...first.state(), text: 'x'.repeat(70_000) }) })));
     log.call('take');
     expect([log.entries[0]!.payload.length < 1000, log.machine.wantsSnapshot]).to.deep.equal([true, true]);
   });
@@ -108,7 +109,7 @@ describe('a timer that fires again after a restore', () => {
     it(
       derivesIds ? 'gives its tasks the same ids, and draws new numbers' : 'gives new ids in an older format',
       async () => {
-        const log = subscribed();
+        const log = new TestLog(derivesIds ? first : asReleased(first));
         const id = log.call('subscribe', 5) as string;
         const logs = [log, await log.restore(first)];
         const [a, b] = logs.map((each) => each.operate({ type: 'fire', id, version: 1, derivesIds }) as unknown[]);

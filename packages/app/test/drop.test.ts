@@ -1,4 +1,5 @@
 import { expect } from 'chai';
+import { asReleased } from '../src/define-app.js';
 import { defineApp, effect } from '../src/index.js';
 import { decodeMessage, encodeMessage } from '../src/machine/messages.js';
 import { mergePages } from '../src/task-list.js';
@@ -17,7 +18,7 @@ const app = defineApp({
 
 describe('a cluster that 0.1.0 has created', () => {
   it('takes ordering keys and drops a pending task while a member is down', async () => {
-    await using cluster = await new AppCluster(app, 3).start();
+    await using cluster = await new AppCluster(asReleased(app), 3).start();
     cluster.beginWithout('state', 'plansInputKeys');
     const { client } = cluster;
     await cluster.stop(cluster.others(await cluster.leader())[0]!.id);
@@ -51,7 +52,7 @@ describe('a dropped effect that runs', () => {
 
 describe('an entry of an older build', () => {
   it('ignores an ordering key as that build does, with a warning', () => {
-    const [log, plain] = [new TestLog(app, 'seed'), new TestLog(app, 'seed')];
+    const [log, plain] = [new TestLog(asReleased(app), 'seed'), new TestLog(asReleased(app), 'seed')];
     const { header, input } = decodeMessage<object>(log.prepare('sync', 'a'));
     log.append(encodeMessage({ ...header, ordering: undefined }, input));
     plain.call('sync');
@@ -60,7 +61,7 @@ describe('an entry of an older build', () => {
   });
 
   it('refuses a command with an ordering key, and postpones such a timer, if it allows none', () => {
-    const log = new TestLog(app);
+    const log = new TestLog(asReleased(app));
     const append = (payload: Uint8Array): unknown => {
       const { header, input } = decodeMessage<object>(payload);
       return log.append(encodeMessage({ ...header, ordering: false }, input));

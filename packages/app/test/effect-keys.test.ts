@@ -1,5 +1,6 @@
 import type { RestoreSource } from '@lolraft/raft-core';
 import { expect } from 'chai';
+import { asReleased } from '../src/define-app.js';
 import { defineApp, effect } from '../src/index.js';
 import { AppCluster, HOUR, MINUTE } from './support/cluster.js';
 import { TestLog } from './support/log.js';
@@ -18,7 +19,7 @@ type Cluster = AppCluster<typeof app>;
 
 describe('the key of an effect of a timer', () => {
   function keysOf(orders: unknown[], format: { hasInputKeys?: true } = { hasInputKeys: true }): string[] {
-    const log = new TestLog(app);
+    const log = new TestLog(format.hasInputKeys ? app : asReleased(app));
     log.call('order', orders);
     log.machine.tasks.put({
       id: 't',
@@ -30,6 +31,7 @@ describe('the key of an effect of a timer', () => {
       sequence: 0,
       attempts: 0,
     });
+    log.replica.modes.changes.evaluator.drop();
     return log.operate({ type: 'fire', id: 't', version: 1, derivesIds: true, ...format }) as string[];
   }
 
@@ -66,8 +68,8 @@ describe('the keys of the effects of an overdue timer', () => {
   }
 
   /** Its timer is overdue. */
-  function restored(backup: RestoreSource): Cluster {
-    const cluster = new AppCluster(app, 3);
+  function restored(backup: RestoreSource, code = app): Cluster {
+    const cluster = new AppCluster(code, 3);
     cluster.restore = backup;
     for (const id of ['n1', 'n2', 'n3']) cluster.skews.set(id, HOUR);
     return cluster;
@@ -82,25 +84,26 @@ describe('the keys of the effects of an overdue timer', () => {
     ['a cluster of 0.2.0 whose leader has version 7', undefined, ['plansInputKeys', 'hasInputKeys']],
   ] as const)
     it(`are those that it gave in ${kind}, also in a restore of a restored cluster`, async () => {
-      await using cluster = await new AppCluster(app, 1).start();
-      cluster.beginWithout(...without);
+      const code = inputKeys === 'used' ? app : asReleased(app);
+      await using cluster = await new AppCluster(code, 1).start();
+      if (code !== app) cluster.beginWithout(...without);
       await cluster.pass(10_000);
       const { machine } = cluster.node('n1').replica;
       if (inputKeys === 'planned') machine.meta = { ...machine.meta, inputKeys };
       const backup = await saveWithTimer(cluster);
       const key = await charged(cluster);
       expect(key).to.be.a('string');
-      await using copy = new AppCluster(app, 1);
+      await using copy = new AppCluster(code, 1);
       copy.restore = backup;
       await copy.start();
       await copy.pass(10_000);
-      await using second = await (await restored(await copy.save()).recordMembers()).start(['n1', 'n2']);
+      await using second = await (await restored(await copy.save(), code).recordMembers()).start(['n1', 'n2']);
       expect([await charged(copy), await charged(second)]).to.deep.equal([key, key]);
       for (const each of [cluster, copy, second]) expect(await inputKeysOf(each)).to.equal(inputKeys);
     });
 
   it('depend on their input once a leader of 0.4.0 has recorded that', async () => {
-    await using cluster = await new AppCluster(app, 1).start();
+    await using cluster = await new AppCluster(asReleased(app), 1).start();
     cluster.beginWithout('plansInputKeys');
     await cluster.pass(10_000);
     const { entries, host } = cluster.node('n1').replica;

@@ -48,6 +48,6 @@ describe('the error of a command', () => {
     };
     const log = new TestLog(defineApp({ name: 'test', state: () => ({}), commands: { refuse } }));
     thrown(() => log.call('refuse'));
-    expect(log.responses).to.deep.equal([encodeError(new AppError('SOLD_OUT', 'taken'))]);
+    expect(log.responses.at(-1)).to.deep.equal(encodeError(new AppError('SOLD_OUT', 'taken')));
   });
 });

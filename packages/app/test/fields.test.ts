@@ -2,6 +2,7 @@ import { inspect } from 'node:util';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
+import { asReleased } from '../src/define-app.js';
 import { defineApp, Table } from '../src/index.js';
 import { encode } from '../src/state/codec.js';
 import { hashEncoded } from '../src/state/digest.js';
@@ -105,14 +106,14 @@ for (const isSplit of [false, true])
         });
     });
 
-describe('the entry that splits the fields', () => {
+describe('the entry that splits the fields in a log of calls', () => {
   it('holds for a replay and for a snapshot, which has a new format', async () => {
     const app = defineApp({
       name: 'prices',
       state: () => ({ count: 0, prices: new Map([['x'.repeat(300), 1]]) }),
       commands: { add: (state) => ++state.count },
     });
-    const log = new TestLog(app);
+    const log = new TestLog(asReleased(app));
     log.call('add');
     expect([log.machine.calls.wantsSplit, (await log.snapshot())[2]]).to.deep.equal([true, 1]);
     log.operate({ type: 'splitFields' });

@@ -1,5 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import { expect } from 'chai';
+import { asReleased } from '../src/define-app.js';
 import { AppError, defineApp, type IdempotencyOptions } from '../src/index.js';
 import { encodeMessage } from '../src/machine/messages.js';
 import { encode } from '../src/state/codec.js';
@@ -33,7 +34,7 @@ function counter(idempotency?: IdempotencyOptions, input = {}, message = 'too li
 function prepare(log: TestLog, idempotencyKey: unknown, name = 'add', input?: unknown): Uint8Array {
   const header = { type: 'call', app: 'counter', cluster: 'counter', version: 1, name, data: true, idempotencyKey };
   const text = encode(input, () => name);
-  return log.replica.requests.prepare(encodeMessage(header, text, true));
+  return log.begin().replica.requests.prepare(encodeMessage(header, text, true));
 }
 
 const call = (log: TestLog, key: string, name?: string, input?: unknown): unknown =>
@@ -68,7 +69,7 @@ describe('an idempotency key', () => {
   });
 
   it('leaves the message of an error out of the digest and of the size', () => {
-    const log = new TestLog(counter());
+    const log = new TestLog(asReleased(counter()));
     thrown(() => call(log, 'a', 'take'));
     const { tasks } = log.replay(counter(undefined, {}, 'another engine has a longer message')).machine;
     expect([tasks.digest, tasks.results.bytes]).to.deep.equal([
@@ -98,10 +99,18 @@ describe('an idempotency key', () => {
     expect(call(strict, 'b')).to.equal(2);
   });
 
-  it('outlasts a version that removes its command', () => {
+  it('outlasts a build that removes its command', () => {
+    const old = new TestLog(counter());
+    call(old, 'a');
+    const log = old.replay(defineApp({ ...counter(), commands: { reset: (state) => void (state.count = 0) } }));
+    expect(call(log, 'a')).to.equal(1);
+    expect(thrown(() => call(log, 'b')).appCode).to.equal('VERSION_PENDING');
+  });
+
+  it('outlasts a version that removes its command, in a log of calls', () => {
     const v1 = counter();
     const v2 = defineApp({ ...v1, version: 2, previous: v1, commands: { reset: (state) => void (state.count = 0) } });
-    const old = new TestLog(v1);
+    const old = new TestLog(asReleased(v1));
     call(old, 'a');
     const log = old.replay(v2);
     const target = log.machine.latest.manifest;

@@ -1,15 +1,15 @@
 import { expect } from 'chai';
+import { asReleased } from '../src/define-app.js';
 import { AppError, defineApp } from '../src/index.js';
 import { keyClockAt } from '../src/machine/key-clock.js';
 import { decodeMessage, encodeMessage, type Entry } from '../src/machine/messages.js';
 import { encode } from '../src/state/codec.js';
-import { TestLeader } from './changes/support.js';
 import { AppCluster, HOUR } from './support/cluster.js';
 import { TestLog, thrown } from './support/log.js';
 import { keyClockAfter } from '../src/machine/key-clock.js';
 
 const TTL = 40_000;
-const calls = defineApp({
+const changes = defineApp({
   name: 'counter',
   idempotency: { ttl: TTL },
   state: () => ({ count: 0 }),
@@ -22,12 +22,12 @@ const calls = defineApp({
     },
   },
 });
-const { name, idempotency, state, commands } = calls;
-const changes = defineApp({ name, idempotency, state, commands, replicate: 'changes' }) as unknown as typeof calls;
+const calls = asReleased(changes);
+const { name } = changes;
 
 function prepare(log: TestLog, idempotencyKey: string, command = 'add', input?: unknown): Uint8Array {
   const header = { type: 'call', app: name, cluster: name, version: 1, name: command, idempotencyKey };
-  return log.replica.requests.prepare(
+  return log.begin().replica.requests.prepare(
     encodeMessage(
       header,
       encode(input, () => command),
@@ -51,7 +51,7 @@ const add = (cluster: Cluster, idempotencyKey = 'a') =>
 describe('an idempotency key at cluster version 10', () => {
   for (const [mode, app] of Object.entries({ calls, changes })) {
     it(`stores the app's own error, and no unexpected failure, in a log of ${mode}`, () => {
-      const log = app === calls ? new TestLog(app) : TestLeader.start(app);
+      const log = new TestLog(app);
       const run = (kind: string) => call(log, kind, 'needsOne', kind);
       const codes = ['bug', 'value', 'INVALID_VALUE'].map((kind) => thrown(() => run(kind)).appCode);
       expect(codes).to.deep.equal(['COMMAND_FAILED', 'INVALID_VALUE', 'INVALID_VALUE']);
@@ -91,7 +91,7 @@ describe('an idempotency key at cluster version 10', () => {
   }
 
   it('takes a JSON copy for the same input, in both orders', () => {
-    const log = new TestLog(calls);
+    const log = new TestLog(changes);
     const shared = { a: 1 };
     const bare: unknown = Object.assign(Object.create(null), shared);
     for (const [i, input] of [{ a: undefined }, [shared, shared], bare, [undefined, -0], new Date(5)].entries()) {
@@ -102,7 +102,7 @@ describe('an idempotency key at cluster version 10', () => {
   });
 
   it('tells inputs apart that JSON cannot hold', () => {
-    const log = new TestLog(calls);
+    const log = new TestLog(changes);
     const cycle: unknown[] = [];
     cycle.push(cycle);
     let doubled: unknown[] = [];

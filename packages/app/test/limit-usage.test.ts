@@ -25,7 +25,7 @@ function problems(log: TestLog): string[] {
 
 describe('the usage of limits', () => {
   it('counts only the idempotency keys that have not expired, also without a command', () => {
-    const log = new TestLog(app);
+    const log = new TestLog(app).begin();
     const call = (idempotencyKey: string): unknown => {
       const header = { type: 'call', app: app.name, cluster: app.name, version: 1, name: 'nothing', idempotencyKey };
       return log.append(log.replica.requests.prepare(encodeMessage(header, '')));
@@ -48,9 +48,8 @@ describe('the usage of limits', () => {
 
   it('warns of one large field, and of all fields together', () => {
     const log = new TestLog(app);
-    log.call('fill', ['a', 3 * MIB]);
-    log.operate({ type: 'splitFields' });
-    for (const field of ['b', 'c', 'd']) log.call('fill', [field, 3 * MIB]);
+    log.maxBytes = 8 * MIB;
+    for (const field of ['a', 'b', 'c', 'd']) log.call('fill', [field, 3 * MIB]);
     expect(problems(log)).to.deep.equal([]);
     log.call('fill', ['e', MIB]);
     expect(problems(log)).to.deep.equal(['fields near']);

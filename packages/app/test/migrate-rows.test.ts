@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { asReleased, versionOf } from '../src/define-app.js';
 import { type DeclaredApp, defineApp, Table } from '../src/index.js';
 import { TestLog } from './support/log.js';
 
@@ -13,7 +14,7 @@ const first = defineApp({
 const next = { ...first, version: 2, previous: first };
 
 function paused(app: DeclaredApp) {
-  const old = new TestLog(first);
+  const old = new TestLog(asReleased(first));
   old.call('later');
   const log = old.replay(app);
   const target = log.machine.latest.manifest;
@@ -90,7 +91,7 @@ describe('migrateRows', () => {
 
   it('is part of the code that all members must have', () => {
     const [one, other] = [() => ({ n: 1 }), () => ({ n: 2 })].map(
-      (rows) => new TestLog(defineApp({ ...next, migrateRows: { rows } })).machine.latest.manifest,
+      (rows) => versionOf(defineApp({ ...next, migrateRows: { rows } })).previous.manifest,
     );
     expect(one).not.to.deep.equal(other);
   });

@@ -1,7 +1,7 @@
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { Caller } from '../src/client/caller.js';
-import { versionOf } from '../src/define-app.js';
+import { asReleased } from '../src/define-app.js';
 import { defineApp, Table } from '../src/index.js';
 import { decodeMessage, encodeMessage, type Request } from '../src/machine/messages.js';
 import { AppCluster, ONCE } from './support/cluster.js';
@@ -22,9 +22,9 @@ const second = defineApp({
 });
 const REPLY = { text: 'for staff', isInternal: true };
 
-describe('a caller with waitForVersion', () => {
+describe('a caller with waitForVersion, in a log of calls', () => {
   it('is served only when its version is in force', async () => {
-    await using cluster = new AppCluster(first, 3);
+    await using cluster = new AppCluster(asReleased(first), 3);
     await cluster.start();
     await cluster.client.commands.reply({ text: 'a' }, { idempotencyKey: 'a' });
     const { commands, queries, watch } = cluster.clientOf(second);
@@ -45,7 +45,7 @@ describe('a caller with waitForVersion', () => {
   });
 
   it('also waits at a build of lol that does not know the option', async () => {
-    await using cluster = new AppCluster(first, 1);
+    await using cluster = new AppCluster(asReleased(first), 1);
     await cluster.start();
     const third = defineApp({ ...second, version: 3, previous: second });
     const request = new Caller(third, undefined as never, {}).request('call', 'reply', REPLY);

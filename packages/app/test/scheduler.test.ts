@@ -17,7 +17,7 @@ const app = defineApp({
 
 /** One log, and one leader after the other, in simulated time. */
 class Leaders {
-  readonly log = new TestLog(app);
+  readonly log = new TestLog(app).begin();
   readonly workers = new Workers(app);
   #term = new AbortController();
   #timers = new Set<{ readonly at: number; readonly callback: () => void }>();

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { once } from 'node:events';
 import { expect } from 'chai';
+import { asReleased } from '../src/define-app.js';
 import { defineApp, effect, type Tracer } from '../src/index.js';
 import { decodeMessage, encodeMessage } from '../src/machine/messages.js';
 import { traceOf, Tracing } from '../src/tracing.js';
@@ -27,8 +28,14 @@ function logWith(app: typeof plain, trace: unknown): TestLog {
 describe('a trace', () => {
   after(() => active.disable());
 
+  it('is active while its command runs, and affects no digest', () => {
+    const [log, other] = [logWith(traced, PARENT), logWith(plain, undefined)];
+    expect(String(log.responses.at(-1))).to.include('send');
+    expect(log.machine.digest).to.equal(other.machine.digest);
+  });
+
   it('affects neither a result nor a digest in a log of calls', () => {
-    expect(logWith(traced, PARENT).responses).to.deep.equal(logWith(plain, undefined).responses);
+    expect(logWith(asReleased(traced), PARENT).responses).to.deep.equal(logWith(asReleased(plain), undefined).responses);
   });
 
   it('stays with its task in a snapshot, also for an app that has its tracer by a spread', async () => {

@@ -1,4 +1,5 @@
 import { expect } from 'chai';
+import { asReleased } from '../src/define-app.js';
 import { type DeclaredApp, defineApp, Table } from '../src/index.js';
 import { rejection, stored, TestLog, thrown } from './support/log.js';
 
@@ -27,7 +28,7 @@ const v3 = defineApp({ ...v2, version: 3, previous: v2, migrate: (old) => ({ ...
 
 /** Two payments under version 1, replayed by the code `app`. */
 function deployed(app: DeclaredApp): TestLog {
-  const log = new TestLog(v1);
+  const log = new TestLog(asReleased(v1));
   log.call('pay', 100);
   log.call('pay', 100);
   return log.replay(app);
@@ -40,7 +41,7 @@ function upgrade(log: TestLog): TestLog {
   return log;
 }
 
-describe('versions', () => {
+describe('the versions of a log of calls', () => {
   it('apply each entry by the rules in force at its index, at every replay', async () => {
     const log = deployed(v2);
     expect(log.call('pay', 100)).to.equal(697);
@@ -113,7 +114,7 @@ describe('versions', () => {
       expect(() => machine.calls.tryMigration(machine.latest)).to.throw(message);
     });
 
-  it('put a new command of the same version in force by an entry', () => {
+  it('put a new command of the same version in force by a stored entry', () => {
     const log = deployed(defineApp({ ...v1, commands: { ...v1.commands, reset: (state) => (state.balance = 0) } }));
     expect(thrown(() => log.call('reset')).appCode).to.equal('VERSION_PENDING');
     log.operate({ type: 'upgrade', target: log.machine.latest.manifest });

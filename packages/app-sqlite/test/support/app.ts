@@ -43,19 +43,11 @@ export function sqlApp(schema: string) {
 
 export type SqlApp = ReturnType<typeof sqlApp>;
 
-/** `sqlApp` with a log of changes. Its migrations count as a folder of drizzle-kit. */
+/** `sqlApp` with named migrations, which count as a folder of drizzle-kit. */
 export function changesApp(migrations: Readonly<Record<string, string>>, parts: object = {}): SqlApp {
   const state = sqlite({ files: Object.entries(migrations).map(([name, sql]) => ({ name, sql })) });
   const { name, effects, commands, queries } = sqlApp('');
-  return defineApp({
-    name,
-    effects,
-    commands,
-    queries,
-    state,
-    replicate: 'changes',
-    ...parts,
-  } as never) as unknown as SqlApp;
+  return defineApp({ name, effects, commands, queries, state, ...parts } as never) as unknown as SqlApp;
 }
 
 /** The statements by which drizzle-kit gives `t` these columns. Each definition begins with a name. */

@@ -1,6 +1,7 @@
 // Evaluates a command that needs a temporary file while no descriptor is free. Prints the results.
 import { numbers, ROWS } from './app.js';
-import { type Call, ChangesReplica } from './changes-replica.js';
+import { ChangesReplica } from './changes-replica.js';
+import type { Call } from './test-replica.js';
 import { leaveFree } from './descriptors.js';
 
 await using test = await ChangesReplica.migrated({ rows: ROWS });

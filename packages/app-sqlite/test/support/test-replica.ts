@@ -2,9 +2,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
-import { decodeResult, encode, encodeMessage, Replica, Workers } from '@lolraft/app/internal';
+import { decodeResult, encode, encodeMessage, type Engine, type Entry, Replica, Workers } from '@lolraft/app/internal';
 import { AppError, type AppliedCommand, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
+import { until } from '@lolraft/tool-process-kit';
 import type { Sql } from './app.js';
 import { BINDING } from './binding.js';
 
@@ -28,13 +29,23 @@ export function stored(bytes: Uint8Array): StoredSnapshot {
   };
 }
 
-/** A replica on a file, without Raft, so that a test chooses the batches. Its date is 2030-01-02T03:04:05.678Z. */
+export type Call = readonly [name: string, input: unknown];
+
+const headerOf = ([name]: Call): Entry => ({ type: 'command', name, version: 1, ...STAMP });
+const inputOf = ([name, input]: Call): string => encode(input, () => name);
+
+/**
+ * A replica on a file, without Raft, so that a test chooses the batches. It does the work of a leader when the test says
+ * so. Its date is 2030-01-02T03:04:05.678Z. An app from `asReleased` gets a log of calls.
+ */
 export class TestReplica implements AsyncDisposable {
   readonly folder = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
   readonly replica: Replica;
   readonly log: AppliedCommand[] = [];
   readonly lines: string[] = [];
   readonly responses: Uint8Array[] = [];
+  /** The limit of an entry with changes. */
+  maxBytes = 2 ** 21;
 
   constructor(app: DeclaredApp, storage: 'file' | 'memory' = 'file', sqlite = BINDING) {
     try {
@@ -50,17 +61,74 @@ export class TestReplica implements AsyncDisposable {
     }
   }
 
-  /** Returns each result, or the code of its error. */
-  async batch(...calls: readonly (readonly [name: string, input: unknown])[]): Promise<unknown[]> {
-    const stamp = { ...STAMP, init: this.replica.machine.latest.manifest };
-    const commands = calls.map(([name, input], i) => {
-      const payload = encodeMessage(
-        { type: 'command', name, version: 1, ...stamp },
-        encode(input, () => name),
-      );
-      return { index: this.log.length + i + 1, term: 1, time: 0, payload };
-    });
-    return this.apply(commands);
+  get engine(): Engine {
+    return this.replica.machine.engine!;
+  }
+
+  /** Returns each result, or the code of its error. The first batch creates the database. */
+  async batch(...calls: readonly Call[]): Promise<unknown[]> {
+    const { machine } = this.replica;
+    if (machine.mode === 'calls') {
+      const init = machine.latest.manifest;
+      return this.apply(calls.map((call, i) => this.#entry(i + 1, { ...headerOf(call), init }, inputOf(call))));
+    }
+    if (machine.meta.manifest === undefined) await this.migrate();
+    const results: unknown[] = [];
+    while (results.length < calls.length) {
+      let entries: AppliedCommand[] = [];
+      await until(() => (entries = this.evaluate(...calls.slice(results.length))).length > 0, 'a call is evaluated');
+      results.push(...(await this.apply(entries)));
+    }
+    return results;
+  }
+
+  /** The entries of one turn, which may be fewer than the calls. */
+  evaluate(...calls: readonly Call[]): AppliedCommand[] {
+    const evaluator = this.replica.app.entryEvaluator!;
+    const appliedIndex = this.log.length;
+    const entries: AppliedCommand[] = [];
+    for (const call of calls) {
+      const { maxBytes } = this;
+      const slot = { index: appliedIndex + entries.length + 1, term: 1, appliedIndex, isIdle: true, maxBytes };
+      const payload = evaluator.evaluate(encodeMessage(headerOf(call), inputOf(call)), slot);
+      if (payload === undefined) break;
+      entries.push({ index: slot.index, term: 1, time: 0, payload });
+    }
+    evaluator.endBatch(appliedIndex + entries.length);
+    return entries;
+  }
+
+  /** Tries the pending migrations, and returns the entries that apply them. */
+  async record(signal: AbortSignal = new AbortController().signal, fragments = 1): Promise<AppliedCommand[]> {
+    const { machine, modes } = this.replica;
+    await this.apply([this.#entry(1, { type: 'beginMigration', build: '', ...STAMP })]);
+    const migrations = modes.changes.build.plan.pending;
+    const text = await this.engine.recordMigrations(
+      migrations.map(({ name }) => name),
+      STAMP,
+      signal,
+    );
+    const header = { base: machine.meta.base!, ...STAMP };
+    const length = Math.ceil(text.length / fragments);
+    const target = machine.code.manifest;
+    return [
+      ...Array.from({ length: fragments }, (_, position) =>
+        this.#entry(
+          position + 1,
+          { type: 'fragment', position, ...header },
+          text.slice(position * length, (position + 1) * length),
+        ),
+      ),
+      this.#entry(fragments + 1, { type: 'commitMigration', fragments, target, migrations, ...header }),
+    ];
+  }
+
+  async migrate(): Promise<void> {
+    await this.apply(await this.record());
+  }
+
+  #entry(offset: number, entry: Entry, input?: string): AppliedCommand {
+    return { index: this.log.length + offset, term: 1, time: 0, payload: encodeMessage(entry, input) };
   }
 
   async apply(commands: readonly AppliedCommand[]): Promise<unknown[]> {

@@ -1,7 +1,8 @@
-import { type AppError, changeSnapshot, nodeId, RESTORE_GAP } from '@lolraft/raft-core';
+import { type AppError, nodeId } from '@lolraft/raft-core';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { z } from 'zod';
+import { asReleased } from '../../src/define-app.js';
 import { type Context, type DeclaredApp, defineApp, type Migration, Table } from '../../src/index.js';
 import type { LeaderEvaluator } from '../../src/changes/evaluator.js';
 import { encodeMessage } from '../../src/machine/messages.js';
@@ -23,10 +24,10 @@ const parts = {
   queries: { ran: ({ ran }: State) => ran, rows: ({ rows }: State) => [...rows.values()] },
 };
 const withMigrations = (migrations: Record<string, Migration<State>>) =>
-  defineApp({ ...parts, replicate: 'changes', migrations });
+  defineApp({ ...parts, migrations });
 const build = (...names: string[]) =>
   withMigrations(Object.fromEntries(names.map((name) => [name, ({ ran }: State) => ran.push(name)])));
-const withSchema = (add: z.ZodType<object, object>) => defineApp({ ...parts, replicate: 'changes', input: { add } });
+const withSchema = (add: z.ZodType<object, object>) => defineApp({ ...parts, input: { add } });
 const request = (type: string, name: string, input = '') =>
   encodeMessage({ type, app: 'desk', cluster: 'desk', version: 1, name }, input);
 
@@ -65,8 +66,8 @@ class Cluster<A extends DeclaredApp> extends AppCluster<A> {
   }
 }
 
-describe('a deploy of an app that replicates changes', () => {
-  const withCommand = defineApp({ ...parts, replicate: 'changes', commands: { ...commands, newer: () => 1 } });
+describe('a deploy', () => {
+  const withCommand = defineApp({ ...parts, commands: { ...commands, newer: () => 1 } });
   for (const [what, newer] of [
     ['a migration', build('a')],
     ['a command', withCommand],
@@ -174,7 +175,7 @@ describe('a deploy of an app that replicates changes', () => {
 
   it('names a field of state() that no migration creates', async () => {
     await using cluster = await Cluster.of(build());
-    await cluster.replace('n2', defineApp({ ...parts, replicate: 'changes', state: () => ({ ...state(), fee: 0 }) }));
+    await cluster.replace('n2', defineApp({ ...parts, state: () => ({ ...state(), fee: 0 }) }));
     await cluster.logged('state() has fee');
     expect(cluster.problem('n2')).to.include('add a migration');
   });
@@ -212,7 +213,7 @@ describe('a deploy of an app that replicates changes', () => {
   it("makes a query wait rather than drop a newer caller's field", async () => {
     const queries = { echo: (_: State, input: object) => input };
     const withQuery = (echo: z.ZodType<object, object>) =>
-      defineApp({ ...parts, replicate: 'changes', queries, input: { echo } });
+      defineApp({ ...parts, queries, input: { echo } });
     await using cluster = await Cluster.of(withQuery(z.object({})));
     const newer = cluster.clientOf(withQuery(z.object({ owner: z.string() })));
     expect(await cluster.client.queries.echo({ owner: 'a' }, ONCE)).to.deep.equal({});
@@ -220,7 +221,7 @@ describe('a deploy of an app that replicates changes', () => {
   });
 
   it('brings a newer caller to its build, although an old one has started later and has a priority', async () => {
-    const next = defineApp({ ...parts, replicate: 'changes', commands: { ...commands, other: commands.add } });
+    const next = defineApp({ ...parts, commands: { ...commands, other: commands.add } });
     await using cluster = await Cluster.of(build());
     await cluster.node('n1').group.changeMembership([{ type: 'prioritize', id: nodeId('n1'), priority: 5 }]);
     await cluster.deploy(next, ['n2']);
@@ -240,7 +241,7 @@ describe('a deploy of an app that replicates changes', () => {
   });
 
   it('keeps the timers of a newer build until that leads again', async () => {
-    const next = defineApp({ ...parts, replicate: 'changes', commands: { ...commands, other: commands.add } });
+    const next = defineApp({ ...parts, commands: { ...commands, other: commands.add } });
     await using cluster = await Cluster.of(next);
     for (const name of ['other', 'add']) await cluster.client.commands.later([name, { name }]);
     await cluster.client.commands.later(['add', {}]);
@@ -323,51 +324,32 @@ describe('a deploy of an app that replicates changes', () => {
   });
 
   it('makes a new field wait while the cluster still logs calls', async () => {
-    await using cluster = await Cluster.of(defineApp({ ...parts, input: { add: z.object({}) } }));
+    await using cluster = await Cluster.of(asReleased(withSchema(z.object({}))));
     const { commands } = cluster.clientOf(withSchema(z.object({ note: z.string() })));
     expect((await rejection(commands.add({ note: '' }, ONCE))).appCode).to.equal('VERSION_PENDING');
   });
 
-  it('follows a log of calls once all members have it, and goes back only by a restore', async () => {
+  it('follows a log of calls by the move of 0.4.0, whose next build has neither previous nor version', async () => {
     const previous = defineApp({ ...parts, version: 3 });
-    await using cluster = await Cluster.of(previous);
+    await using cluster = await Cluster.of(asReleased(previous));
     await cluster.client.commands.add({});
     await cluster.deploy(defineApp({ ...previous, replicate: 'changes', previous }));
-    await cluster.logged('replicates changes now');
+    await cluster.until(() => cluster.running.every(({ replica }) => replica.machine.mode === 'changes'), 'the switch');
     expect(await cluster.client.commands.add({})).to.equal(2);
-    await using restored = new Cluster(previous, 3);
-    const backup = await cluster.save();
-    restored.restore = () => changeSnapshot(backup(), { index: (index) => index + RESTORE_GAP });
-    await cluster.replace('n2', previous);
-    await cluster.logged('this build logs calls');
-    await restored.start();
-    const { replica } = restored.node('n1');
-    await restored.until(() => replica.machine.mode === 'changes', 'the backup is loaded');
-    expect(replica.report()).to.include({ isMigrating: true });
-    expect(cluster.node('n2').replica.report()).not.to.have.property('isMigrating');
-    expect(await restored.client.commands.add({})).to.equal(3);
-    expect((await restored.leader()).replica.machine.mode === 'changes').to.equal(false);
+    await cluster.deploy(build('a'));
+    expect([await cluster.client.commands.add({}), await cluster.client.queries.ran()]).to.deep.equal([3, ['a']]);
   });
 
-  it('stays after a gap in the terms alone, as in a recovery, and once its code has led after a restore', async () => {
-    const calls = defineApp(parts);
-    await using cluster = await Cluster.of(build());
-    await cluster.client.commands.add({});
-    const backup = await cluster.save();
-    await using recovered = new Cluster(calls, 1);
-    recovered.restore = backup;
-    await recovered.start();
-    await recovered.logged('this build logs calls');
-    await recovered.pass(10_000);
-    expect(recovered.node('n1').replica.machine.mode).to.equal('changes');
-    await using stays = new Cluster(build(), 1);
-    stays.restore = () => changeSnapshot(backup(), { index: (index) => index + RESTORE_GAP });
-    await stays.start();
-    await stays.pass(10_000);
-    await stays.replace('n1', calls);
-    await stays.logged('this build logs calls');
-    await stays.pass(10_000);
-    expect(stays.node('n1').replica.machine.mode).to.equal('changes');
+  it('keeps the version of its first build, and runs its named migrations', async () => {
+    await using cluster = await Cluster.of(defineApp({ ...parts, version: 3 }));
+    for (const version of [1, 4]) {
+      cluster.lines.length = 0;
+      await cluster.replace('n2', defineApp({ ...build('a'), version }));
+      await cluster.logged('write version: 3');
+    }
+    await cluster.deploy(defineApp({ ...build('a'), version: 3 }));
+    expect(await cluster.client.queries.ran()).to.deep.equal(['a']);
+    expect(await cluster.client.status()).to.deep.include({ version: 3, migrations: ['a'] });
   });
 
   it('runs neither a retry in flight nor a call of an unknown session', async () => {

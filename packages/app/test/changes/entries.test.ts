@@ -3,6 +3,7 @@ import { waitFor } from '@lolraft/raft-core/internal';
 import { SkippingClock } from '@lolraft/tool-cluster-kit';
 import { expect } from 'chai';
 import { z } from 'zod';
+import { asReleased } from '../../src/define-app.js';
 import { droppedBySchema, missingPaths } from '../../src/dropped-fields.js';
 import { AppError, defineApp, Table } from '../../src/index.js';
 import { TestLog, thrown } from '../support/log.js';
@@ -11,7 +12,6 @@ import { sendFragments } from '../../src/changes/migrate.js';
 
 const app = defineApp({
   name: 'notes',
-  replicate: 'changes',
   state: () => ({ id: randomUUID(), list: [] as string[], rows: new Table<string, object>() }),
   commands: {
     add(state, key: string, { after }) {
@@ -42,12 +42,12 @@ describe('an entry with changes', () => {
     }
   });
 
-  it('has rows that get the encoding of older builds when the app returns to calls', async () => {
+  it('has rows that get the encoding of older builds at a stored return to calls', async () => {
     const leader = TestLeader.start(app);
     leader.call('add', 'a');
     expect(String(await leader.snapshot())).to.include('"@[');
-    const node = await leader.restore(defineApp({ ...app, replicate: 'calls' as 'changes' }));
-    node.operate({ type: 'logCalls', target: node.machine.latest.manifest });
+    const node = await leader.restore(app);
+    node.operate({ type: 'logCalls', target: node.machine.code.previous.manifest });
     expect(String(await node.snapshot()))
       .to.include('"~[')
       .and.not.include('"@[');
@@ -58,8 +58,8 @@ describe('an entry with changes', () => {
     const row = { at: new Date(), html: '<'.repeat(800_000) };
     const leader = TestLeader.start(defineApp({ ...app, commands: { put: ({ rows }) => void rows.set('a', row) } }));
     leader.call('put');
-    const node = await leader.restore(defineApp({ ...app, replicate: 'calls' as 'changes' }));
-    node.operate({ type: 'logCalls', target: node.machine.latest.manifest });
+    const node = await leader.restore(app);
+    node.operate({ type: 'logCalls', target: node.machine.code.previous.manifest });
     expect(node.query('keys')).to.deep.equal(['a']);
   });
 
@@ -133,7 +133,6 @@ describe('an entry with changes', () => {
     const leader = TestLeader.start(
       defineApp({
         name: 'edits',
-        replicate: 'changes',
         state: () => ({ rows: new Table(edits.map((_, key) => [key, row()])) }),
         commands: { edit: ({ rows }, key: number) => void edits[key]!(rows.get(key)!) },
       }),
@@ -155,11 +154,11 @@ describe('an entry with changes', () => {
             Object.entries(state).map(([name, each]) => [name, each instanceof Table ? [...each] : each]),
         },
       };
-      const withChanges = defineApp({ ...parts, replicate: 'changes' });
+      const random = defineApp(parts);
       const [model, leader, follower] = [
-        new TestLog(defineApp(parts)),
-        TestLeader.start(withChanges),
-        new TestLog(withChanges),
+        new TestLog(asReleased(random)),
+        TestLeader.start(random),
+        new TestLog(random),
       ];
       for (let seed = 1; seed <= 600; seed++) {
         for (const log of [model, leader]) log.call('change', seed);

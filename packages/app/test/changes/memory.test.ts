@@ -1,5 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import { expect } from 'chai';
+import { asReleased } from '../../src/define-app.js';
 import { oldSpaceBytes } from '../../src/guard/heap-size.js';
 import { AppError, defineApp, Table } from '../../src/index.js';
 import { memoryLimitOf, memoryProblem, memoryUsedBy } from '../../src/machine/memory.js';
@@ -15,7 +16,6 @@ const FULL = { appCode: 'MEMORY_FULL', outcome: 'not_applied' };
 
 const app = defineApp({
   name: 'rows',
-  replicate: 'changes',
   state: () => ({ rows: new Table<string, string>(), note: '', count: 9 }),
   effects: { mail: { '~standard': { version: 1, vendor: 'test', validate: (value: unknown) => ({ value }) } } },
   commands: {
@@ -127,7 +127,7 @@ describe('the memory of an app', () => {
   });
 
   it('is summed over the shards of a host, and only warns in a log of calls', () => {
-    const log = new TestLog(defineApp({ name: 'rows', state: app.state, commands: { put: app.commands.put } }));
+    const log = new TestLog(asReleased(app));
     Object.defineProperty(log.machine, 'memoryLimit', { value: 0 });
     log.call('put', ['a', 100_000]);
     const memory = combineReports([log.replica.report(), log.replica.report()]).memory!;

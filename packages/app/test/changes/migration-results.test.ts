@@ -22,7 +22,7 @@ type Row = Loose<ReturnType<typeof newRow>>;
 
 /** The build has dropped the field `legacy`. Returns the warnings. */
 function migrate(migration: Migration<never>, old: () => object = stored, state: () => object = declared): string[] {
-  const parts = { name: 'shop', replicate: 'changes', commands: { nothing: () => undefined } } as const;
+  const parts = { name: 'shop', commands: { nothing: () => undefined } } as const;
   const { machine } = TestLeader.start(defineApp({ ...parts, state: old }));
   const code = versionOf(defineApp({ ...parts, state, migrations: { migration: migration as () => void } }));
   const all: string[] = [];

@@ -33,7 +33,6 @@ describe('a substring keeps its source not alive', () => {
       const leader = TestLeader.start(
         defineApp({
           name: 'inbox',
-          replicate: 'changes',
           state: () => ({ ...state(), count: 0 }),
           effects,
           commands: {

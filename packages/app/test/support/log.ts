@@ -1,5 +1,6 @@
 import { type AppError, type AppliedCommand, type StoredSnapshot, systemClock } from '@lolraft/raft-core';
-import { unwrapResponse } from '@lolraft/raft-core/internal';
+import { complete, unwrapResponse } from '@lolraft/raft-core/internal';
+import { recordMigrations } from '../../src/changes/record-migrations.js';
 import { Replica } from '../../src/host/replica.js';
 import { Workers } from '../../src/host/workers.js';
 import type { DeclaredApp } from '../../src/index.js';
@@ -9,7 +10,10 @@ import { decode, encode } from '../../src/state/codec.js';
 
 export const START = Date.UTC(2030, 0, 1);
 
-/** One replica and its log, without Raft: each write is prepared and applied at once. */
+/**
+ * One replica and its log, without Raft: each write is prepared, evaluated and applied at once. The first request
+ * writes the initial state. An app from `asReleased` gets a log of calls.
+ */
 export class TestLog {
   readonly replica: Replica;
   readonly workers: Workers;
@@ -17,6 +21,9 @@ export class TestLog {
   readonly entries: AppliedCommand[] = [];
   readonly responses: Uint8Array[] = [];
   date = START;
+  maxBytes = 2 ** 21;
+  lastIndex = 0;
+  appliedIndex = 0;
 
   constructor(app: DeclaredApp, seed?: string) {
     const clock = Object.assign(Object.create(systemClock()), { date: () => this.date });
@@ -28,7 +35,27 @@ export class TestLog {
     return this.replica.machine;
   }
 
+  get evaluator() {
+    return this.replica.app.entryEvaluator!;
+  }
+
+  /** Writes the initial state of a log of changes, unless the replica has a state. */
+  begin(): this {
+    if (this.machine.mode === 'changes' && this.machine.meta.manifest === undefined) this.#write(this.stage());
+    return this;
+  }
+
+  /** Writes a migration except for its last entry, which it returns. */
+  stage(lines = complete(recordMigrations(this.machine.code, this.machine, []))): Operation {
+    this.#write({ type: 'beginMigration', build: '' });
+    const base = this.machine.meta.base!;
+    for (const [position, text] of lines.entries()) this.#write({ type: 'fragment', base, position }, text);
+    const target = this.machine.code.manifest;
+    return { type: 'commitMigration', base, fragments: lines.length, target, migrations: [] };
+  }
+
   request(type: string, name: string, input?: unknown): Uint8Array {
+    this.begin();
     const { name: app, version } = this.machine.latest.app;
     return encodeMessage(
       { type, app, cluster: app, version, name },
@@ -40,12 +67,28 @@ export class TestLog {
     return this.replica.requests.prepare(this.request('call', name, input));
   }
 
-  append(payload: Uint8Array): unknown {
-    const entry = { index: this.entries.length + 1, term: 1, time: 0, payload };
+  /** The entry of a prepared call. The test decides whether to `commit` it. */
+  evaluate(call: Uint8Array): AppliedCommand {
+    const { appliedIndex, maxBytes } = this;
+    const slot = { term: 1, index: ++this.lastIndex, appliedIndex, isIdle: true, maxBytes };
+    return { index: slot.index, term: 1, time: 0, payload: this.evaluator.evaluate(call, slot)! };
+  }
+
+  commit(entry: AppliedCommand): unknown {
+    return decodeResult(unwrapResponse(this.#apply(entry)));
+  }
+
+  #apply(entry: AppliedCommand): Uint8Array {
     const [response] = this.replica.app.apply([entry]) as Uint8Array[];
+    this.appliedIndex = entry.index;
+    this.lastIndex = Math.max(this.lastIndex, entry.index);
     this.entries.push(entry);
     this.responses.push(response!);
-    return decodeResult(unwrapResponse(response!));
+    return response!;
+  }
+
+  append(call: Uint8Array): unknown {
+    return this.commit(this.evaluate(call));
   }
 
   call(name: string, input?: unknown): unknown {
@@ -53,7 +96,11 @@ export class TestLog {
   }
 
   operate(operation: Operation): unknown {
-    return this.append(this.replica.entries.own(operation));
+    return this.begin().#write(operation);
+  }
+
+  #write(operation: Operation, text?: string): unknown {
+    return this.append(this.replica.entries.own(operation, text));
   }
 
   query(name: string, input?: unknown): unknown {
@@ -67,10 +114,7 @@ export class TestLog {
   /** A new replica with the code `app` that has applied this log. */
   replay(app: DeclaredApp): TestLog {
     const other = new TestLog(app);
-    for (const entry of this.entries) {
-      other.responses.push(...(other.replica.app.apply([entry]) as Uint8Array[]));
-      other.entries.push(entry);
-    }
+    for (const entry of this.entries) other.#apply(entry);
     return other;
   }
 
@@ -79,6 +123,7 @@ export class TestLog {
     const other = new TestLog(app);
     await other.machine.install(stored(await this.snapshot()));
     other.entries.push(...this.entries);
+    other.lastIndex = other.appliedIndex = this.appliedIndex;
     return other;
   }
 }
