@@ -34,7 +34,7 @@ export function sqlite<T extends object = Database>(
 ): SqliteState<NoInfer<T>>;
 /**
  * Declares SQLite as the `state` of `defineApp`. It loads no binding, so clients can import the app.
- * @param schema the statements that create the database of this version in a new cluster, or its {@link migrations}.
+ * @param schema the statements that create the database, which are the migration `schema`, or {@link migrations}.
  * @param wrap makes what commands, queries and `migrate` get in place of the database, such as Drizzle's. It must
  * run no SQL itself.
  * @throws {InvalidArgumentError | AppError} `SQL_REFUSED` for a statement that replicas cannot run.

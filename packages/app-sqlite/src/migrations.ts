@@ -8,8 +8,8 @@ import { errorMessage } from '@lolraft/raft-core/internal';
 
 export interface MigrationsOptions {
   /**
-   * The name of the version's last migration, or a unique prefix such as `'0001'`. A version needs it once it is the
-   * `previous` of another. Default: the newest one.
+   * The name of the last migration to read, or a unique prefix such as `'0001'`. Only a declaration that is the
+   * `previous` of another needs it, for data from before 0.5.0. Default: the newest one.
    */
   readonly last?: string | undefined;
 }

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { defineApp, start } from 'lolraft';
 import { replay, testCluster } from 'lolraft/testing';
@@ -60,7 +61,7 @@ describe('named migrations of SQLite before a deploy', function () {
   it('run once in the development mode, also after a merge or an edit', async () => {
     const options = { dev: true, sqlite: BINDING, folder, log: () => undefined };
     {
-      await using node = await start({ ...options, app: defineApp({ ...appOf(), replicate: 'calls' as 'changes' }) });
+      await using node = await start({ ...options, app: asReleased(appOf()) });
       await node.commands.add('a');
     }
     const merged = 'UPDATE notes SET stars = stars + 1';

@@ -21,33 +21,10 @@ async function hasApplied({ raft }: DeclaredNode<SqlApp>, leader: DeclaredNode<S
 
 const succeeds = async (call: Promise<unknown>) => (await failure(call)) === 'no failure';
 
-describe('nodes that replicate the changes of SQLite', function () {
+describe('nodes with SQLite', function () {
   this.timeout(120_000);
   const app = changesApp({ rows: ROWS });
   const next = changesApp({ rows: ROWS, column: COLUMN });
-
-  it('move over from a log of calls, and go back by a restore', async () => {
-    await using cluster = await Cluster.of(1);
-    await (await cluster.start('n1')).commands.sql(ADD);
-    const moved = await cluster.start('n1', {}, changesApp({ rows: ROWS }, { previous: sqlApp(ROWS) }));
-    await cluster.logged('replicates changes now');
-    await moved.commands.sql(ADD);
-    const node = await cluster.start('n1', {}, next);
-    await node.commands.sql(ADD);
-    const restore = cluster.path('backup');
-    await raftctl('snapshot', 'save', restore, '--endpoints', node.raft.address);
-    const [folder, calls] = [cluster.path('restored'), sqlApp(`${ROWS}; ${COLUMN}`)];
-    expect(await (await cluster.start('n1', { folder, restore }, calls)).commands.sql(ADD)).to.deep.equal([[4]]);
-    const restarted = await cluster.start('n1', { folder }, calls);
-    expect(await restarted.queries.read('SELECT sum(w) FROM t')).to.deep.equal([[28]]);
-  });
-
-  it('warn if the option last hides new migrations', async () => {
-    await using cluster = await Cluster.of(1);
-    const state = sqlite({ last: 'rows', files: [{ name: 'rows', sql: ROWS }] });
-    await cluster.start('n1', {}, changesApp({ rows: ROWS }, { state }));
-    await cluster.logged('remove the option last');
-  });
 
   it('import a plain file, and wait alone for a foreign write lock', async () => {
     await using cluster = await Cluster.of(1);

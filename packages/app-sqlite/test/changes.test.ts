@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { defineApp } from 'lolraft';
@@ -182,7 +183,7 @@ describe('the changes of a command in SQLite', function () {
       listOf(listOf(call)),
       async (text, batches) => {
         await using leader = await leaderOf(text);
-        await using direct = new TestReplica(defineApp({ ...sqlApp(text), commands }), 'memory');
+        await using direct = new TestReplica(asReleased(defineApp({ ...sqlApp(text), commands })), 'memory');
         // Random values depend on the index.
         await direct.batch(...leader.log.map((): Call => ['script', []]));
         for (const calls of batches) expect(await leader.batch(...calls)).to.deep.equal(await direct.batch(...calls));

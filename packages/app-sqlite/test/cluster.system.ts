@@ -172,35 +172,6 @@ describe('nodes with SQLite', function () {
     expect(await (await cluster.start('n1')).commands.sql(ADD)).to.deep.equal([[1]]);
   });
 
-  it('migrate from memory to SQLite and on, and restart after each step', async () => {
-    await using cluster = await Cluster.of(1);
-    const v1 = defineApp({
-      name: 'sql',
-      state: () => ({ text: '' }),
-      commands: { exec: (state, text: string) => void (state.text = text) },
-    });
-    const v2 = defineApp({
-      ...sqlApp(ROWS),
-      version: 2,
-      previous: v1,
-      migrate: (old, db) => void db.prepare('INSERT INTO t (v) VALUES (?)').run(old.text),
-    });
-    const v3 = defineApp({
-      ...sqlApp(`${ROWS}; CREATE TABLE u (a)`),
-      version: 3,
-      previous: v2,
-      migrate: (db) => db.exec('CREATE TABLE u (a)'),
-    });
-    await (await cluster.start('n1', {}, v1)).commands.exec('kept');
-    for (const app of [v2, v2, v3, v3]) {
-      const node = await cluster.start('n1', {}, app);
-      await until(async () => (await node.status()).version === app.version, 'the version is in force');
-      expect(await node.commands.sql('SELECT v FROM t')).to.deep.equal([['kept']]);
-    }
-    expect(await failure(cluster.start('n1', {}, v2))).to.include('deploy version 3');
-    expect(readdirSync(cluster.path('n1', 'state/main'))).to.deep.equal(['app.db']);
-  });
-
   it('apply commands during a slow query, and leave no file with a storage in memory', async () => {
     await using cluster = await Cluster.of(1);
     const node = await cluster.start('n1', { storage: 'memory', timeout: 60_000, attemptTimeout: 60_000 });

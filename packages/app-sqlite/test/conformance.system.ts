@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { hostApp, type HostedApp } from '@lolraft/app';
-import { encode, encodeMessage, Replica, Workers } from '@lolraft/app/internal';
+import { asReleased, encode, encodeMessage, Replica, Workers } from '@lolraft/app/internal';
 import { durableStateConformance, type DurableStateFixture } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { ROWS, type SqlApp, sqlApp } from './support/app.js';

@@ -5,6 +5,7 @@ import { Connection } from '../src/sql/binding.js';
 import { sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { failure } from './support/cluster.js';
+import { withFile } from './support/plain.js';
 import { stored, TestReplica } from './support/test-replica.js';
 
 describe('a damaged FTS5 index', () => {
@@ -14,13 +15,13 @@ describe('a damaged FTS5 index', () => {
         sqlApp("CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('spam b c')"),
       );
       await test.sql('SELECT 1');
-      const intact = await test.state();
+      const intact = await test.contents();
       const other = new Connection(BINDING, path.join(test.folder, 'app.db'), 'load');
       other.exec(`UPDATE f_data SET block = ${block} WHERE id > 10`);
       other.close();
-      expect(await test.state()).to.not.equal(intact);
+      expect(await test.contents()).to.not.equal(intact);
       await test.sql("INSERT INTO f (f) VALUES ('rebuild')");
-      expect(await test.state()).to.equal(intact);
+      expect(await test.contents()).to.equal(intact);
     });
 
   it('fails the command that merges it, so that the node reaches the comparison', async () => {
@@ -66,8 +67,10 @@ describe('a damaged index', () => {
       await test.sql("INSERT INTO external (external) VALUES ('rebuild')");
       await test.replica.machine.engine?.close();
       const file = path.join(test.folder, 'app.db');
-      // The index is the fourth page, after the schema, the pointer map and the table.
-      writeFileSync(file, readFileSync(file).fill(0xff, 3 * 4096, 4 * 4096));
+      const page = Number(
+        withFile(file, (db) => db.all("SELECT rootpage FROM sqlite_schema WHERE name = 'i'")).flat()[0],
+      );
+      writeFileSync(file, readFileSync(file).fill(0xff, (page - 1) * 4096, page * 4096));
       await test.replica.app.durableState!.open(stored(new Uint8Array()));
       expect(await failure(test.sql(sql))).to.include('is damaged');
     });

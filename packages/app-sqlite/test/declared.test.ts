@@ -1,5 +1,5 @@
 import { rejects } from 'node:assert/strict';
-import { checkShardable } from '@lolraft/app/internal';
+import { asReleased, checkShardable } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { eq } from 'drizzle-orm';
 import { drizzle } from 'drizzle-orm/better-sqlite3';
@@ -10,6 +10,7 @@ import { type RunResult, sqlite } from '../src/index.js';
 import { ROWS, type SqlApp, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { failure } from './support/cluster.js';
+import { TestReplica } from './support/test-replica.js';
 
 const OPTIONS = { sqlite: BINDING, timeout: 60_000 };
 
@@ -44,34 +45,6 @@ describe('a declared app in SQLite', () => {
     expect(await failure(cluster.queries.read('WITH x AS (SELECT 1) DELETE FROM f'))).to.include(
       'a query cannot change',
     );
-  });
-
-  it("fails a test's deploy if the previous version uses the new table of Drizzle", async () => {
-    const columns = () => ({ seat: integer().primaryKey() });
-    const schema = 'CREATE TABLE tickets (seat INTEGER PRIMARY KEY);';
-    const change = 'ALTER TABLE tickets ADD note TEXT';
-    const stateOf = (sql: string) => sqlite(sql, (db) => drizzle(db as never));
-    const first = (tickets = sqliteTable('tickets', columns())) =>
-      defineApp({
-        name: 'box',
-        state: stateOf(schema),
-        commands: { buy: (db, seat: number) => void db.insert(tickets).values({ seat }).run() },
-      });
-    const edited = first(sqliteTable('tickets', { ...columns(), note: text() }));
-    const second = (previous: typeof edited) =>
-      defineApp({
-        ...edited,
-        version: 2,
-        previous,
-        state: stateOf(schema + change),
-        migrate: (db) => void db.run(change),
-      });
-    await using cluster = await testCluster(first(), OPTIONS);
-    for (let seat = 1; seat <= 6; seat++) await cluster.commands.buy(seat);
-    expect(await failure(cluster.deploy(second(edited)))).to.match(/buy\(1\).*no column named note.*Drizzle/s);
-    const upgraded = await cluster.deploy(second(first()));
-    await upgraded.commands.buy(7);
-    await upgraded.deploy(defineApp({ ...second(first()) }));
   });
 
   it('may keep a statement in a variable, while its database is replaced', async () => {
@@ -122,34 +95,36 @@ describe('a declared app in SQLite', () => {
     expect(await failure(cluster.queries.read('SELECT hex(zeroblob(3e6))'))).to.include('over several calls');
   });
 
-  it('is compared by its rows', async () => {
+  it('gives each node the rows of the leader, whatever a command reads', async () => {
     let calls = 0;
     const app = defineApp({
       name: 'a',
       state: sqlite(ROWS),
-      commands: { add: (db) => db.exec(`INSERT INTO t (v) VALUES (${calls++})`) },
+      commands: { add: (db) => db.exec(`INSERT INTO t (v) VALUES (${++calls})`) },
+      queries: { all: (db) => db.prepare('SELECT v FROM t').raw().all().flat() },
     });
     await using cluster = await testCluster(app, OPTIONS);
-    expect(await failure(cluster.commands.add())).to.include('row 1 of the table t');
+    await cluster.commands.add();
+    expect([calls, await (await cluster.deploy(app)).queries.all()]).to.deep.equal([1, [1]]);
   });
 
-  it('rebuilds a table without a cascade, and keeps the old version after a bad migration', async () => {
+  it('rebuilds a table without a cascade in migrate, and fails the trial of a bad one', async () => {
     const child = 'CREATE TABLE c (p REFERENCES p ON DELETE CASCADE)';
     const v1 = sqlApp(`CREATE TABLE p (id INTEGER PRIMARY KEY); ${child}`);
     const state = sqlite(`CREATE TABLE p (id INTEGER PRIMARY KEY, r); ${child}`);
     const v2 = (sql: string): SqlApp =>
       defineApp({ ...v1, version: 2, previous: v1, state, migrate: (db) => db.exec(sql) });
-    await using cluster = await testCluster(v1, OPTIONS);
-    await cluster.commands.exec('INSERT INTO p VALUES (1); INSERT INTO c VALUES (1)');
-    expect(await failure(cluster.deploy(v2('')))).to.include('the column p.r is missing');
-    expect(await failure(cluster.deploy(v2('ALTER TABLE p ADD r; DELETE FROM p')))).to.include('a missing row of p');
-    await cluster.deploy(
+    await using old = new TestReplica(asReleased(v1), 'memory');
+    await old.batch(['exec', 'INSERT INTO p VALUES (1); INSERT INTO c VALUES (1)']);
+    expect(await failure(old.upgraded(v2('')))).to.include('the column p.r is missing');
+    expect(await failure(old.upgraded(v2('ALTER TABLE p ADD r; DELETE FROM p')))).to.include('a missing row of p');
+    await using next = await old.upgraded(
       v2(`CREATE TABLE n (id INTEGER PRIMARY KEY, r); INSERT INTO n SELECT id, random() FROM p;
       DROP TABLE p; ALTER TABLE n RENAME TO p`),
     );
-    expect(await cluster.queries.read('SELECT * FROM c')).to.deep.equal([[1]]);
-    await cluster.commands.exec('DELETE FROM p');
-    expect(await cluster.queries.read('SELECT * FROM c')).to.deep.equal([]);
+    expect(await next.sql('SELECT * FROM c')).to.deep.equal([[1]]);
+    await next.sql('DELETE FROM p');
+    expect(await next.sql('SELECT * FROM c')).to.deep.equal([]);
   });
 
   it('runs Drizzle, with nested transactions and relational queries', async () => {

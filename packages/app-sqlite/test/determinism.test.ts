@@ -1,3 +1,4 @@
+import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { ROWS, sqlApp } from './support/app.js';
 import { stored, TestReplica, textOf } from './support/test-replica.js';
@@ -6,16 +7,22 @@ const MAX = '9223372036854775807';
 
 /** Applies the calls in one batch and one by one. Results and states must be equal, also after a restart. */
 async function inAnyBatches(schema: string, ...calls: [string, unknown][]): Promise<unknown[]> {
-  await using one = new TestReplica(sqlApp(schema));
-  await using other = new TestReplica(sqlApp(schema));
-  const results = await one.batch(...calls);
-  for (const [i, call] of calls.entries()) expect(await other.batch(call)).to.deep.equal([results[i]]);
-  const durable = one.replica.app.durableState!;
-  await durable.open(stored(new Uint8Array()));
-  expect(durable.applied!.position().index).to.equal(calls.length);
-  expect(Buffer.concat(await durable.applied!.responses(one.log))).to.deep.equal(Buffer.concat(one.responses));
-  expect(await one.state()).to.equal(await other.state());
-  return results;
+  const results: unknown[][] = [];
+  for (const app of [sqlApp(schema), asReleased(sqlApp(schema))]) {
+    await using one = new TestReplica(app);
+    await using other = new TestReplica(app);
+    results.push(await one.batch(...calls));
+    for (const entry of one.log) await other.apply([entry]);
+    expect(other.responses).to.deep.equal(one.responses);
+    const durable = one.replica.app.durableState!;
+    await durable.open(stored(new Uint8Array()));
+    expect(durable.applied!.position().index).to.equal(one.log.length);
+    const ofCalls = await durable.applied!.responses(one.log.slice(-calls.length));
+    expect(Buffer.concat(ofCalls)).to.deep.equal(Buffer.concat(one.responses.slice(-calls.length)));
+    expect(await one.state()).to.equal(await other.state());
+  }
+  expect(results[1], 'in a log of calls').to.deep.equal(results[0]);
+  return results[0]!;
 }
 
 describe('SQL on replicas', () => {
@@ -42,13 +49,13 @@ describe('SQL on replicas', () => {
   });
 
   it('keeps the present date out of an index', async () => {
-    await using node = new TestReplica(sqlApp('CREATE TABLE t (at); CREATE INDEX i ON t (date(at))'));
+    await using node = new TestReplica(sqlApp('CREATE TABLE t (at); CREATE INDEX i ON t (date(at))'), 'memory');
     expect(await node.sql("INSERT INTO t VALUES ('now')")).to.equal('SQL_REFUSED');
     expect(await node.sql("INSERT INTO t VALUES (datetime('now'))")).to.deep.equal([]);
   });
 
   it('binds and reads values alike with each binding', async () => {
-    await using node = new TestReplica(sqlApp(ROWS));
+    await using node = new TestReplica(sqlApp(ROWS), 'memory');
     expect(
       await node.sql(['SELECT ?/2, ?/2, ?, ?, ?, ?', 5, 5.5, true, 2n ** 62n, new Uint8Array(), 'é']),
     ).to.deep.equal([[2, 2.75, 1, 2n ** 62n, Buffer.alloc(0), 'é']]);
@@ -66,7 +73,7 @@ describe('SQL on replicas', () => {
   });
 
   it('refuses what changes plans or rowids, or stays in a connection', async () => {
-    await using node = new TestReplica(sqlApp(ROWS));
+    await using node = new TestReplica(sqlApp(ROWS), 'memory');
     for (const sql of [
       'ANALYZE',
       '/* c */ vacuum',
@@ -193,7 +200,7 @@ describe('SQL on replicas', () => {
     expect(await Promise.resolve(other.replica.app.install(stored(bytes.subarray(0, -9)))).catch(String)).to.include(
       'incomplete',
     );
-    expect(await other.state()).to.equal(await one.state());
+    expect(await other.contents()).to.equal(await one.contents());
     expect(await other.sql("SELECT count(*) FROM f('fox'), r WHERE x < 5")).to.deep.equal([[3]]);
     const all = 'SELECT rowid, g, hex(v) FROM "a ""b"';
     expect(await other.sql(all))
@@ -205,10 +212,11 @@ describe('SQL on replicas', () => {
     await using test = new TestReplica(sqlApp(ROWS));
     const durable = test.replica.app.durableState!;
     for (const sql of ['SELECT 1', 'SELECT 2']) await test.sql(sql);
-    durable.checkpointRecorded!(1);
+    const recorded = test.log.length - 1;
+    durable.checkpointRecorded!(recorded);
     await test.sql('SELECT 3');
-    const kept = test.responses.slice(1).map((bytes) => new Uint8Array(bytes));
-    expect(durable.applied!.responses(test.log.slice(1))).to.deep.equal(kept);
-    expect(() => durable.applied!.responses(test.log)).to.throw('entry 1 is missing');
+    const kept = test.responses.slice(recorded).map((bytes) => new Uint8Array(bytes));
+    expect(durable.applied!.responses(test.log.slice(recorded))).to.deep.equal(kept);
+    expect(() => durable.applied!.responses(test.log.slice(recorded - 1))).to.throw(`entry ${recorded} is missing`);
   });
 });

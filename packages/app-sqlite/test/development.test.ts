@@ -71,11 +71,11 @@ describe('SQLite in the development mode', function () {
         'a!',
         'a!',
       ]);
-    // The version for a deploy is declared after its migration has run.
+    // A program of 0.4.0 declares the version for a deploy after its migration has run.
     const previous = appOf({ files: [first], last: '0000' });
     const app = defineApp({ ...appOf({ files: [first, second] }), version: 2, previous });
     expect((await session('', ['SELECT body FROM notes'], { app })).flat()).to.deep.equal(['a!', 'a!']);
-    expect(lines).to.deep.equal([]);
+    expect(lines).to.deep.equal(['the migration 0001 is applied']);
   });
 
   it('keeps new rows instead of those that it has moved aside', async () => {

@@ -2,6 +2,7 @@
 import { mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { asReleased } from '@lolraft/app/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
@@ -13,6 +14,7 @@ import { ChangesReplica } from './support/changes-replica.js';
 import { Cluster, failure, run } from './support/cluster.js';
 import { OUTPUT_OF_USE, writeProgram, writePrograms } from './support/pages.js';
 import { createFile, schemaOf as schemaOfFile } from './support/plain.js';
+import { TestReplica } from './support/test-replica.js';
 
 const OPTIONS = { sqlite: BINDING, timeout: 60_000 };
 
@@ -289,29 +291,31 @@ for (const [orm, kit, relations] of [
         return last;
       };
       let app = version(await change('first', {}));
-      let cluster = await testCluster(app, OPTIONS);
-      try {
-        await cluster.commands.exec(FIRST_ROWS);
-        for (const [name, edit] of Object.entries(CHANGES)) {
-          app = version(await change(name, edit), app);
-          await (await testCluster(app, OPTIONS)).close();
-          cluster = await cluster.deploy(app);
-          expect(await cluster.queries.read('SELECT show FROM seats JOIN ids ON ids.id = show')).to.deep.equal([[1]]);
-        }
-        await compareTrialsWithReplays(migrations(folder).files);
-        await cluster.commands.exec("INSERT INTO shows (title) VALUES ('c'); INSERT INTO seats (show) VALUES (3)");
-        expect(await cluster.queries.read('SELECT id, up, title, price FROM shows')).to.deep.equal([
-          [1, null, 'a', 4],
-          [3, 3, 'c', null],
-        ]);
-        const withoutTrigger = version(await change('lost_trigger', { onDelete: 'cascade' }), app);
-        expect(await failure(testCluster(withoutTrigger, OPTIONS))).to.include('drops its trigger touch');
-        cluster = await cluster.deploy(version(await change('trigger_again', TRIGGER), app));
-        await cluster.commands.exec('DELETE FROM shows WHERE id = 3');
-        expect(await cluster.queries.read('SELECT show FROM seats')).to.deep.equal([[1]]);
-      } finally {
-        await cluster.close();
+      // The versions of a log of calls, and then the same files as named migrations.
+      let test = new TestReplica(asReleased(app), 'memory');
+      const upgrade = async (next: SqlApp): Promise<void> => {
+        await using old = test;
+        test = await old.upgraded(next);
+      };
+      await test.batch(['exec', FIRST_ROWS]);
+      for (const [name, edit] of Object.entries(CHANGES)) {
+        app = version(await change(name, edit), app);
+        await (await testCluster(app, OPTIONS)).close();
+        await upgrade(app);
+        expect(await test.sql('SELECT show FROM seats JOIN ids ON ids.id = show')).to.deep.equal([[1]]);
       }
+      await compareTrialsWithReplays(migrations(folder).files);
+      await test.batch(['exec', "INSERT INTO shows (title) VALUES ('c'); INSERT INTO seats (show) VALUES (3)"]);
+      expect(await test.sql('SELECT id, up, title, price FROM shows')).to.deep.equal([
+        [1, null, 'a', 4],
+        [3, 3, 'c', null],
+      ]);
+      const withoutTrigger = version(await change('lost_trigger', { onDelete: 'cascade' }), app);
+      expect(await failure(testCluster(withoutTrigger, OPTIONS))).to.include('drops its trigger touch');
+      await upgrade(version(await change('trigger_again', TRIGGER), app));
+      await using last = test;
+      await last.sql('DELETE FROM shows WHERE id = 3');
+      expect(await last.sql('SELECT show FROM seats')).to.deep.equal([[1]]);
     });
 
     it('runs column modes, errors, transactions and relations, and the programs of the docs, with types', async () => {

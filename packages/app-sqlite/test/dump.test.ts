@@ -111,14 +111,14 @@ describe('a snapshot of a database', () => {
     it(`keeps ${what}`, async () => {
       const base = sqlApp(schema);
       const app = defineApp({ ...base, commands: { ...base.commands, ignoreFailure } });
-      await using one = new TestReplica(app);
+      await using one = new TestReplica(app, 'memory');
       await using other = new TestReplica(app);
       expect(await one.batch(before)).to.deep.equal([undefined]);
       await other.replica.app.install(stored(await textOf(one.replica.machine.snapshot())));
       expect(await other.sql(after))
         .to.be.an('array')
         .and.deep.equal(await one.sql(after));
-      expect(await other.state()).to.equal(await one.state());
+      expect(await other.contents()).to.equal(await one.contents());
     });
 
   for (const [schema, migration, message] of [

@@ -1,4 +1,4 @@
-import { encode, encodeMessage } from '@lolraft/app/internal';
+import { asReleased, encode, encodeMessage } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { DrizzleError, DrizzleQueryError } from 'drizzle-orm/errors';
@@ -58,27 +58,25 @@ const errorOf = (call: Promise<unknown>): Promise<unknown> =>
 describe('the extended code of an error', function () {
   this.timeout(120_000);
 
-  for (const replicate of ['calls', 'changes'] as const)
-    it(`is the same in a command and at its caller, in a log of ${replicate}`, async () => {
-      const declared = defineApp({ ...app, replicate } as never) as unknown as typeof app;
-      await using cluster = await testCluster(declared, { sqlite: BINDING, timeout: 60_000 });
-      const { commands, queries, watch } = cluster;
-      for (const [sql, code] of Object.entries(CODES)) {
-        const error = await errorOf(commands.exec(sql));
-        const appCode = code.split('_', 2).join('_');
-        expect(error, sql).to.deep.include({ code: 'APP_ERROR', appCode, data: { extendedCode: code } });
-        expect([extendedCode(error), await commands.caught(sql)], sql).to.deep.equal([code, code]);
-      }
-      const atCommit = await errorOf(commands.exec('INSERT INTO late VALUES (9)'));
-      expect(extendedCode(atCommit)).to.equal('SQLITE_CONSTRAINT_FOREIGNKEY');
-      for (let attempt = 0; attempt < 2; attempt++) {
-        const error = await errorOf(commands.exec(DUPLICATE, { idempotencyKey: 'k' }));
-        expect(extendedCode(error)).to.equal('SQLITE_CONSTRAINT_UNIQUE');
-      }
-      const sql = 'SELECT u FROM t ORDER BY u COLLATE missing';
-      for (const read of [() => queries.read(sql), () => watch.read(sql).next()])
-        expect(extendedCode(await errorOf(read()))).to.equal(CODES[sql]);
-    });
+  it('is the same in a command and at its caller', async () => {
+    await using cluster = await testCluster(app, { sqlite: BINDING, timeout: 60_000 });
+    const { commands, queries, watch } = cluster;
+    for (const [sql, code] of Object.entries(CODES)) {
+      const error = await errorOf(commands.exec(sql));
+      const appCode = code.split('_', 2).join('_');
+      expect(error, sql).to.deep.include({ code: 'APP_ERROR', appCode, data: { extendedCode: code } });
+      expect([extendedCode(error), await commands.caught(sql)], sql).to.deep.equal([code, code]);
+    }
+    const atCommit = await errorOf(commands.exec('INSERT INTO late VALUES (9)'));
+    expect(extendedCode(atCommit)).to.equal('SQLITE_CONSTRAINT_FOREIGNKEY');
+    for (let attempt = 0; attempt < 2; attempt++) {
+      const error = await errorOf(commands.exec(DUPLICATE, { idempotencyKey: 'k' }));
+      expect(extendedCode(error)).to.equal('SQLITE_CONSTRAINT_UNIQUE');
+    }
+    const sql = 'SELECT u FROM t ORDER BY u COLLATE missing';
+    for (const read of [() => queries.read(sql), () => watch.read(sql).next()])
+      expect(extendedCode(await errorOf(read()))).to.equal(CODES[sql]);
+  });
 
   it("is read through Drizzle's wrappers, and is undefined for other values", () => {
     const cause = new AppError('SQLITE_CONSTRAINT', 'x', { data: { extendedCode: 'SQLITE_CONSTRAINT_CHECK' } });
@@ -91,7 +89,7 @@ describe('the extended code of an error', function () {
     expect(extendedCode(cause) === 'SQLITE_CONSTRAINT_UNIQ').to.equal(false);
   });
 
-  it('makes no replica differ from one without it, in a response, a stored result or a failed timer', async () => {
+  it('makes no replica of a log of calls differ from one without it, in a response, a stored result or a failed timer', async () => {
     function withoutData(db: Database, sql: string): void {
       try {
         db.exec(sql);
@@ -99,7 +97,7 @@ describe('the extended code of an error', function () {
         throw new AppError((error as AppError).appCode, (error as AppError).message);
       }
     }
-    await using current = new TestReplica(app);
+    await using current = new TestReplica(asReleased(app));
     await using older = new TestReplica(defineApp({ ...app, commands: { ...app.commands, exec: withoutData } }));
     const [timer] = await current.batch(['later', DUPLICATE]);
     const idempotency = { id: '=k', call: 1, ttl: 60_000, maxBytes: 1e6 };

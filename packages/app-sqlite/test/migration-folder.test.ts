@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { drizzle } from 'drizzle-orm/better-sqlite3';
 import { defineApp } from 'lolraft';
@@ -11,6 +12,7 @@ import { type SqlApp, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { failure } from './support/cluster.js';
 import { writeMigrations } from './support/migration-folder.js';
+import { TestReplica } from './support/test-replica.js';
 
 const OPTIONS = { sqlite: BINDING, timeout: 60_000 };
 const INITIAL = `CREATE TABLE shows (id integer PRIMARY KEY AUTOINCREMENT, name text DEFAULT 'a\nb');
@@ -65,7 +67,7 @@ describe('a folder of migrations', () => {
         expect([...lines, ...printed].join()).not.to.include('never runs');
         mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
         writeFileSync(path.join(folder, name), 'DROP TABLE seats');
-        await cluster.deploy(next(first(folder, '0000'), folder));
+        await cluster.deploy(first(folder));
       } finally {
         console.warn = warn;
       }
@@ -75,29 +77,57 @@ describe('a folder of migrations', () => {
       expect(printed[0]).to.include(warning);
     });
 
-  it('runs its new files once in a deploy, before migrate, and keeps child rows and used ids', async () => {
-    const folder = folderOf(FILES);
-    await using cluster = await testCluster(first(folderOf({ '0000_initial': INITIAL })), OPTIONS);
-    await cluster.commands.exec(
-      "INSERT INTO shows VALUES (1, 'a'), (2, 'b'); INSERT INTO seats VALUES (1); DELETE FROM shows WHERE id = 2",
-    );
-    const v2 = next(first(folder, '0000'), folder, '0002', (db) => db.exec('UPDATE shows SET price = price * 10'));
-    const { commands, queries } = await cluster.deploy(next(v2, folder));
-    await commands.exec("INSERT INTO shows (name, up) VALUES ('c', 1)");
-    expect(await queries.read('SELECT id, price FROM shows JOIN names USING (id)')).to.deep.equal([
-      [1, 60],
+  const SOLD =
+    "INSERT INTO shows VALUES (1, 'a'), (2, 'b'); INSERT INTO seats VALUES (1); DELETE FROM shows WHERE id = 2";
+
+  async function expectRows(test: TestReplica, price: number): Promise<void> {
+    await test.sql("INSERT INTO shows (name, up) VALUES ('c', 1)");
+    expect(await test.sql('SELECT id, price FROM shows JOIN names USING (id)')).to.deep.equal([
+      [1, price],
       [3, 5],
     ]);
-    expect(await queries.read('SELECT * FROM seats')).to.deep.equal([[1]]);
-    await commands.exec('DELETE FROM shows');
-    expect(await queries.read('SELECT * FROM seats')).to.deep.equal([]);
+    expect(await test.sql('SELECT * FROM seats')).to.deep.equal([[1]]);
+    await test.sql('DELETE FROM shows');
+    expect(await test.sql('SELECT * FROM seats')).to.deep.equal([]);
+  }
+
+  it('runs its new files once in a deploy, and keeps child rows and used ids', async () => {
+    await using old = new TestReplica(first(folderOf({ '0000_initial': INITIAL })), 'memory');
+    await old.batch(['exec', SOLD]);
+    await using test = new TestReplica(first(folderOf(FILES)), 'memory');
+    await test.apply(old.log);
+    await test.migrate();
+    await expectRows(test, 6);
+  });
+
+  it('runs its new files before migrate, in a log of calls', async () => {
+    const folder = folderOf(FILES);
+    await using old = new TestReplica(asReleased(first(folderOf({ '0000_initial': INITIAL }))), 'memory');
+    await old.batch(['exec', SOLD]);
+    const v2 = next(first(folder, '0000'), folder, '0002', (db) => db.exec('UPDATE shows SET price = price * 10'));
+    await using test = await old.upgraded(next(v2, folder));
+    await expectRows(test, 60);
   });
 
   it('follows a version that has the text of its first files', async () => {
     const v1 = sqlApp(INITIAL.replace('-->', ';-->'));
-    await using cluster = await testCluster(v1, OPTIONS);
-    const { commands } = await cluster.deploy(next(v1, folderOf(FILES)));
-    expect(await commands.sql("INSERT INTO shows (name) VALUES ('a') RETURNING price")).to.deep.equal([[5]]);
+    await using old = new TestReplica(asReleased(v1), 'memory');
+    await old.sql('SELECT 1');
+    await using test = await old.upgraded(next(v1, folderOf(FILES)));
+    expect(await test.sql("INSERT INTO shows (name) VALUES ('a') RETURNING price")).to.deep.equal([[5]]);
+  });
+
+  it('may begin a new history with migrate, unless a later file changes rows', async () => {
+    const v1 = sqlApp('CREATE TABLE other (a)');
+    await using old = new TestReplica(asReleased(v1), 'memory');
+    await old.sql('SELECT 1');
+    const files = { '0000': 'CREATE TABLE shows (id)', '0001': rebuild('name', '"name"') };
+    const migrate = (db: Database): void =>
+      db.exec('DROP TABLE other; CREATE TABLE shows (id integer PRIMARY KEY AUTOINCREMENT, name, CHECK("id" > 0))');
+    await using test = await old.upgraded(next(v1, folderOf(files), undefined, migrate));
+    expect(await test.sql('SELECT name FROM shows')).to.deep.equal([]);
+    const withRows = next(v1, folderOf({ ...files, '0002': 'DELETE FROM shows' }), undefined, migrate);
+    expect(await failure(old.upgraded(withRows))).to.include('the migration 0002 would never run');
   });
 
   it('has one fingerprint in both layouts, with CRLF and BOM, and with or without last', () => {
@@ -158,11 +188,12 @@ describe('PRAGMA foreign_keys', () => {
       drizzle({ client: db }).run('PRAGMA foreign_keys=ON;');
       db.exec("DELETE FROM shows; INSERT INTO shows VALUES (1, 'b')");
     };
+    await using old = new TestReplica(asReleased(v1), 'memory');
+    await old.batch(['exec', "INSERT INTO shows VALUES (1, 'a'); INSERT INTO seats VALUES (1)"]);
+    await using test = await old.upgraded(defineApp({ ...v1, version: 2, previous: v1, migrate }));
+    expect(await test.sql('SELECT name FROM seats JOIN shows ON id = show')).to.deep.equal([['b']]);
     await using cluster = await testCluster(v1, OPTIONS);
-    await cluster.commands.exec("INSERT INTO shows VALUES (1, 'a'); INSERT INTO seats VALUES (1)");
-    const { commands, queries } = await cluster.deploy(defineApp({ ...v1, version: 2, previous: v1, migrate }));
-    expect(await queries.read('SELECT name FROM seats JOIN shows ON id = show')).to.deep.equal([['b']]);
-    expect(await failure(commands.exec('PRAGMA foreign_keys = OFF'))).to.include('PRAGMA is not allowed');
+    expect(await failure(cluster.commands.exec('PRAGMA foreign_keys = OFF'))).to.include('PRAGMA is not allowed');
     expect(() => sqlite('PRAGMA journal_mode = OFF')).to.throw('PRAGMA is not allowed');
   });
 });

@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
+import { versionOf } from '@lolraft/app/internal';
 import { StorageFailedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
@@ -159,12 +160,11 @@ describe('a migration', () => {
 
   it('does not blame the code for a file that cannot be written', async () => {
     const v1 = defineApp({ name: 'sql', state: () => ({}), commands: { exec: () => undefined } });
-    await using old = new TestReplica(v1);
     await using test = new TestReplica(
       defineApp({ ...sqlApp(ROWS), version: 2, previous: v1, migrate: () => undefined }),
     );
     const { machine } = test.replica;
-    machine.calls.initialize(old.replica.machine.latest.manifest);
+    machine.calls.initialize(versionOf(v1).previous.manifest);
     mkdirSync(path.join(test.folder, 'app.db'));
     expect(() => machine.calls.upgradeTo(machine.latest.manifest)).to.throw(StorageFailedError, 'check the disk');
   });

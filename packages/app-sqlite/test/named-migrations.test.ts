@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { changesApp, rebuild, ROWS, sqlApp } from './support/app.js';
 import { ChangesReplica } from './support/changes-replica.js';
@@ -107,7 +108,7 @@ describe('named migrations in SQLite', function () {
 
   it('give the file a format that older builds refuse, unlike a log of calls', async () => {
     await using changes = await ChangesReplica.migrated({ empty: '' });
-    await using calls = new TestReplica(sqlApp(ROWS));
+    await using calls = new TestReplica(asReleased(sqlApp(ROWS)));
     await calls.sql('SELECT 1');
     const formats = [calls, changes].map(({ folder }) =>
       withFile(`${folder}/app.db`, (connection) => connection.all("SELECT json ->> 'format' FROM _lol_state")),

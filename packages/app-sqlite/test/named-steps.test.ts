@@ -1,3 +1,4 @@
+import { versionOf } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { drizzle } from 'drizzle-orm/better-sqlite3';
 import { defineApp } from 'lolraft';
@@ -95,9 +96,8 @@ for (const [form, stateOf] of [
       const merged = appOf({ a, b, c, d, e });
       expect(() => defineApp({ ...merged, version: 2, previous })).to.throw('the migration b comes before c');
       expect(defineApp({ ...appOf({ a, c, e, b, d }), version: 2, previous }).version).to.equal(2);
-      await using deployed = new TestReplica(previous);
       await using next = new TestReplica(merged);
-      expect(() => next.replica.machine.calls.initialize(deployed.replica.machine.latest.manifest)).to.throw(
+      expect(() => next.replica.machine.calls.initialize(versionOf(previous).previous.manifest)).to.throw(
         'deployed without the migration b, d.',
       );
     });

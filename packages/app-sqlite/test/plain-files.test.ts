@@ -4,11 +4,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
+import { asReleased } from '@lolraft/app/internal';
 import { openResource } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { defineApp } from 'lolraft';
-import type { SqlValue } from '../src/index.js';
+import { sqlite, type SqlValue } from '../src/index.js';
 import { exportFile } from '../src/internal.js';
 import { Connection } from '../src/sql/binding.js';
 import { toBlob } from '../src/sql/cells.js';
@@ -229,6 +230,26 @@ describe('a plain SQLite file', () => {
     }
   });
 
+  it('gives data that its build serves and migrates, also with a version', async () => {
+    createFile(file, ROWS);
+    const app = defineApp({ ...sqlApp(ROWS), version: 3 });
+    const backup = readFileSync(await importFile(app, { file, folder: newPath(), sqlite: BINDING }));
+    const state = stored(await buffer((await openResource(Readable.from([backup]))).state));
+    const next = { ...app, state: sqlite({ schema: ROWS, fill: 'INSERT INTO t VALUES (1, 1)' }) };
+    const plans = [];
+    for (const each of [app, defineApp(next), defineApp({ ...app, version: 1 })]) {
+      await using test = new TestReplica(each, 'memory');
+      await test.replica.app.install(state);
+      const { pending, conflict } = test.replica.modes.changes.build.plan;
+      plans.push([pending.map(({ name }) => name), conflict?.includes('write version: 3')]);
+    }
+    expect(plans).to.deep.equal([
+      [[], undefined],
+      [['fill'], undefined],
+      [[], true],
+    ]);
+  });
+
   it("is not a node's own database", async () => {
     await using test = new TestReplica(sqlApp(ROWS));
     await test.sql('SELECT 1');
@@ -238,7 +259,9 @@ describe('a plain SQLite file', () => {
   });
 
   it('cannot be exported from another state', async () => {
-    await using test = new TestReplica(defineApp({ name: 'sql', state: () => ({}), commands: { add: () => 1 } }));
+    await using test = new TestReplica(
+      asReleased(defineApp({ name: 'sql', state: () => ({}), commands: { add: () => 1 } })),
+    );
     await test.batch(['add', 1]);
     for (const pieces of [[await textOf(test.replica.machine.snapshot())], [Buffer.from('{}\n')], []])
       expect(await exportFile(Readable.from(pieces), newPath(), BINDING).catch(String)).to.include(

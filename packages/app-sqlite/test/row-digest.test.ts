@@ -1,3 +1,4 @@
+import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { defineApp } from 'lolraft';
 import type { Database } from '../src/index.js';
@@ -11,9 +12,9 @@ async function digestOf(replica: TestReplica, input: unknown, command = 'exec'):
   return replica.replica.app.comparison!.changesOf!(replica.log.length);
 }
 
-describe('the digest of the rows that a command changes', () => {
+describe('the digest of the rows that a command changes in a log of calls', () => {
   it('depends on each value and its type, and never changes', async () => {
-    await using replica = new TestReplica(sqlApp(`${ROWS}; ${WIDE}`));
+    await using replica = new TestReplica(asReleased(sqlApp(`${ROWS}; ${WIDE}`)));
     const texts = ["''", "'1'", "'ü'", "CAST(x'ff' AS TEXT)", "'2' || char(0, 1)", "x''", "hex(zeroblob(99)) || 'ü'"];
     const values = ['NULL', '0', '1', '1.0', '0.1', '9007199254740993', '9007199254740992', "x'00'", ...texts];
     const digests = [];
@@ -28,8 +29,8 @@ describe('the digest of the rows that a command changes', () => {
       const insert = `INSERT INTO t VALUES (${i}, random());`;
       return ['later', { now: insert.repeat(i % 7 === 6 ? 2 : 1), then: 'SELECT 1' }] as const;
     });
-    await using single = new TestReplica(sqlApp(ROWS));
-    await using batched = new TestReplica(sqlApp(ROWS));
+    await using single = new TestReplica(asReleased(sqlApp(ROWS)));
+    await using batched = new TestReplica(asReleased(sqlApp(ROWS)));
     const digests = [];
     for (const [name, input] of calls) digests.push(await digestOf(single, input, name));
     expect(await batched.batch(...calls)).to.include('SQLITE_CONSTRAINT');
@@ -38,7 +39,7 @@ describe('the digest of the rows that a command changes', () => {
   });
 
   it('covers updates and deletes, and nothing that was undone', async () => {
-    await using replica = new TestReplica(sqlApp(ROWS));
+    await using replica = new TestReplica(asReleased(sqlApp(ROWS)));
     const direct = await digestOf(replica, 'INSERT INTO t VALUES (1, 2)');
     expect(await digestOf(replica, 'DELETE FROM t')).to.equal(2 ** 32 - direct!);
     expect(await digestOf(replica, 'INSERT INTO t VALUES (1, 1); UPDATE t SET v = 2')).to.equal(direct);
@@ -49,13 +50,13 @@ describe('the digest of the rows that a command changes', () => {
   it('leaves out a failed statement whose error the command catches', async () => {
     const insert = (db: Database) =>
       void expect(() => db.exec('INSERT INTO t VALUES (1, 0), (1, 0)')).to.throw('UNIQUE');
-    await using replica = new TestReplica(defineApp({ ...sqlApp(ROWS), commands: { insert } }));
+    await using replica = new TestReplica(asReleased(defineApp({ ...sqlApp(ROWS), commands: { insert } })));
     expect(await replica.batch(['insert', undefined])).to.deep.equal([undefined]);
     expect(await digestOf(replica, undefined, 'insert')).to.equal(0);
   });
 
   it('is stored with the response', async () => {
-    await using replica = new TestReplica(sqlApp(ROWS));
+    await using replica = new TestReplica(asReleased(sqlApp(ROWS)));
     const first = await digestOf(replica, 'INSERT INTO t VALUES (1, 2)');
     await digestOf(replica, 'DELETE FROM t');
     const { durableState, comparison } = replica.replica.app;

@@ -11,6 +11,7 @@ describe('a slow command', () => {
     const wait = () => void (now += 200);
     const work = () => void ([now, user] = [now + 200, user + 200_000]);
     await using test = new TestReplica(defineApp({ name: 'a', state: sqlite(ROWS), commands: { wait, work } }));
+    await test.migrate();
     performance.now = () => now;
     process.cpuUsage = (since) => ({ user: user - (since?.user ?? 0), system: 0 });
     try {
@@ -19,6 +20,6 @@ describe('a slow command', () => {
       process.cpuUsage = cpuUsage;
       Reflect.deleteProperty(performance, 'now');
     }
-    expect(test.lines.join()).to.include('work at index 1 has blocked this node for 200 ms').and.not.include('wait at');
+    expect(test.lines.join()).to.include('work at index 4 has blocked this node for 200 ms').and.not.include('wait at');
   });
 });

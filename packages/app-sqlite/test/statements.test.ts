@@ -14,7 +14,7 @@ const TEXTS = "CREATE VIRTUAL TABLE f USING fts5(a); INSERT INTO f VALUES ('spam
 
 describe('a statement that is read row by row', () => {
   it('works again after a failure', async () => {
-    await using replica = new TestReplica(sqlApp(ROWS));
+    await using replica = new TestReplica(sqlApp(ROWS), 'memory');
     const outer = setDeadline(() => undefined);
     try {
       expect(await replica.sql(['SELECT json(?)', '{'])).to.equal('SQLITE_ERROR');
@@ -50,12 +50,12 @@ describe('a transaction within a command', () => {
   });
 
   it('fails its command if it is async', async () => {
-    await using test = new TestReplica(app);
+    await using test = new TestReplica(app, 'memory');
     expect(await test.batch(['withAwait', null], ['sql', 'SELECT * FROM t'])).to.deep.equal(['ASYNC_FUNCTION', []]);
   });
 
   it('undoes its timers and effects', async () => {
-    await using test = new TestReplica(app);
+    await using test = new TestReplica(app, 'memory');
     await test.batch(['withTasks', null]);
     expect([...test.replica.machine.tasks.byId.values()].map(({ kind }) => kind)).to.deep.equal(['timer']);
   });
@@ -86,7 +86,7 @@ describe('a statement', () => {
     ['SQL_REFUSED', ROWS, 'SELECT fts5_source_id()'],
   ] as const)
     it(`fails only its command with ${code}`, async () => {
-      await using test = new TestReplica(sqlApp(schema));
+      await using test = new TestReplica(sqlApp(schema), 'memory');
       expect(await test.batch(['sql', sql], ['sql', ['SELECT ?', '😀']])).to.deep.equal([code, [['😀']]]);
     });
 
@@ -97,7 +97,7 @@ describe('a statement', () => {
     "INSERT INTO Ü (Ü, rank) VALUES ('rank', 'x()')",
   ])
     it(`is refused in a command: ${sql}`, async () => {
-      await using test = new TestReplica(sqlApp(`${ROWS}; CREATE VIRTUAL TABLE Ü USING fts5(a)`));
+      await using test = new TestReplica(sqlApp(`${ROWS}; CREATE VIRTUAL TABLE Ü USING fts5(a)`), 'memory');
       expect(await test.sql(sql)).to.equal('SQL_REFUSED');
     });
 
@@ -128,7 +128,10 @@ describe('a statement', () => {
         retry(db);
       }
     };
-    await using test = new TestReplica(defineApp({ ...sqlApp('CREATE TABLE t (a NOT NULL)'), commands: { retry } }));
+    await using test = new TestReplica(
+      defineApp({ ...sqlApp('CREATE TABLE t (a NOT NULL)'), commands: { retry } }),
+      'memory',
+    );
     // Mocha records whole stacks, which takes minutes here.
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 10;
@@ -145,7 +148,7 @@ describe('a statement', () => {
   });
 
   it('keeps CRLF in a string of exec', async () => {
-    await using test = new TestReplica(sqlApp(ROWS));
+    await using test = new TestReplica(sqlApp(ROWS), 'memory');
     await test.batch(['exec', "INSERT INTO t VALUES (1, 'a\r\nb')"]);
     expect(await test.sql('SELECT v FROM t')).to.deep.equal([['a\r\nb']]);
   });

@@ -101,8 +101,8 @@ describe('time functions', () => {
     ['SELECT date(r) FROM v', `CREATE VIEW v AS ${random}`],
   ] as const)
     it(`give the same result with and without guards: ${sql.replace('\n', ' ')}`, async () => {
-      await using guarded = new TestReplica(sqlApp(`${TABLE}; ${schema}`));
-      await using replaced = new TestReplica(sqlApp(`${TABLE}; ${schema}; ${REPLACE_ALL}`));
+      await using guarded = new TestReplica(sqlApp(`${TABLE}; ${schema}`), 'memory');
+      await using replaced = new TestReplica(sqlApp(`${TABLE}; ${schema}; ${REPLACE_ALL}`), 'memory');
       expect(await guarded.sql(sql))
         .to.be.an('array')
         .and.deep.equal(await replaced.sql(sql));
@@ -110,8 +110,8 @@ describe('time functions', () => {
 
   it('use the date of the command in a schema that a snapshot has brought', async () => {
     const app = sqlApp('CREATE TABLE t (at DEFAULT (datetime()))');
-    await using one = new TestReplica(app);
-    await using other = new TestReplica(app);
+    await using one = new TestReplica(app, 'memory');
+    await using other = new TestReplica(app, 'memory');
     await one.sql('SELECT 1');
     await other.replica.app.install(stored(await textOf(one.replica.machine.snapshot())));
     expect(await other.sql('INSERT INTO t DEFAULT VALUES RETURNING at')).to.deep.equal([['2030-01-02 03:04:05']]);

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { decodeResult, encode, encodeMessage } from '@lolraft/app/internal';
+import { decodeResult, encode, encodeMessage, versionOf } from '@lolraft/app/internal';
 import type { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { connect, defineApp } from 'lolraft';
@@ -148,10 +148,9 @@ describe('statements in the worker thread', function () {
   });
 
   it('fail with a retryable error after a migration, and not after its trial', async () => {
-    await using old = new TestReplica(app);
     await using test = new TestReplica(defineApp({ ...app, version: 2, previous: app, migrate: () => undefined }));
     const { machine } = test.replica;
-    machine.calls.initialize(old.replica.machine.latest.manifest);
+    machine.calls.initialize(versionOf(app).previous.manifest);
     const beforeTrial = twice(test, 'SELECT 1');
     machine.calls.tryMigration(machine.latest);
     expect(await beforeTrial).to.deep.equal([[1]]);

@@ -1,4 +1,5 @@
 import { deepStrictEqual } from 'node:assert';
+import { setImmediate } from 'node:timers/promises';
 import { AppError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import * as v from 'valibot';
@@ -33,6 +34,11 @@ function running(body: (state: State, context: Context) => unknown) {
   const log = new TestLog(app);
   log.call('seed');
   return Object.assign(log, { app });
+}
+
+/** The snapshot without `Meta.base`, which each entry changes. */
+async function contentsOf(log: TestLog): Promise<string> {
+  return String(await log.snapshot()).replace(`"base":"${log.machine.meta.base}"`, '');
 }
 
 describe('a command that fails changes nothing', () => {
@@ -108,11 +114,11 @@ describe('a command that fails changes nothing', () => {
         emit('mail', undefined);
         return fail(state);
       });
-      const before = await log.snapshot();
+      const before = await contentsOf(log);
       const error = thrown(() => log.call('run'));
       expect(error).to.include({ appCode: code, outcome: 'not_applied' });
       expect(error.message).to.include(message);
-      expect(await log.snapshot()).to.deep.equal(before);
+      expect(await contentsOf(log)).to.deep.equal(before);
     });
 
   it('and a bug is logged with its stack, but not for each call', () => {
@@ -121,6 +127,17 @@ describe('a command that fails changes nothing', () => {
     expect(log.lines).to.have.lengthOf(11);
     expect(log.lines[10]).to.include('are not logged for a minute');
     expect(log.lines[0]).to.match(/the command run at index \d+ has failed.*commands\.test/s);
+  });
+});
+
+// Mocha fails the run at an unhandled rejection.
+describe('a promise that a command drops', () => {
+  it('ends no node, and is attributed to its own command', async () => {
+    const drop = (_: unknown, text: string) => [Promise.reject(new Error(text))].length;
+    const log = new TestLog(defineApp({ name: 'test', state: () => ({}), commands: { a: drop, b: drop } }));
+    expect([log.call('a', 'first'), log.call('b', 'second')]).to.deep.equal([1, 1]);
+    await setImmediate();
+    expect(log.lines.join()).to.match(/a promise of the command a has failed \(first.*b has failed \(second/s);
   });
 });
 
@@ -243,7 +260,7 @@ describe('input', () => {
     const input = { go: z.string().transform(() => Promise.reject(new Error('no'))) };
     const log = new TestLog(defineApp({ name: 'test', state: () => ({}), input, commands: { go: () => 1 } }));
     expect(thrown(() => log.prepare('go', 'x')).appCode).to.equal('INVALID_INPUT');
-    await new Promise((resolve) => void setImmediate(resolve));
+    await setImmediate();
   });
 
   it('enters the log as the output of its schema, so a default is equal on all nodes', () => {
@@ -450,10 +467,10 @@ describe('a stack overflow within a table', () => {
     });
     const log = new TestLog(app);
     log.operate({ type: 'init' });
-    const before = await bytesOf(log.machine.comparableState().read());
+    const before = [log.machine.digest, await contentsOf(log)];
     for (let padding = 0; padding < 20; padding++) {
       expect(thrown(() => log.call('run', padding))).to.include({ appCode: 'COMMAND_FAILED' });
-      expect(await bytesOf(log.machine.comparableState().read())).to.deep.equal(before);
+      expect([log.machine.digest, await contentsOf(log)]).to.deep.equal(before);
     }
   });
 });

@@ -82,7 +82,9 @@ describe('code that changes without a version, in a log of calls', () => {
   });
 
   it('takes a snapshot of an initial state that is too large for an entry', () => {
-    const log = new TestLog(asReleased(defineApp({ ...first, state: () => ({ ...first.state(), text: 'x'.repeat(70_000) }) })));
+    const log = new TestLog(
+      asReleased(defineApp({ ...first, state: () => ({ ...first.state(), text: 'x'.repeat(70_000) }) })),
+    );
     log.call('take');
     expect([log.entries[0]!.payload.length < 1000, log.machine.wantsSnapshot]).to.deep.equal([true, true]);
   });

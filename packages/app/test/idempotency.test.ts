@@ -104,7 +104,7 @@ describe('an idempotency key', () => {
     call(old, 'a');
     const log = old.replay(defineApp({ ...counter(), commands: { reset: (state) => void (state.count = 0) } }));
     expect(call(log, 'a')).to.equal(1);
-    expect(thrown(() => call(log, 'b')).appCode).to.equal('VERSION_PENDING');
+    expect(thrown(() => call(log, 'b')).appCode).to.equal('UNKNOWN_COMMAND');
   });
 
   it('outlasts a version that removes its command, in a log of calls', () => {

@@ -55,7 +55,7 @@ describe('a snapshot', () => {
   it('of a newer format is refused', async () => {
     const log = new TestLog(app);
     const bytes = await log.snapshot();
-    bytes[2] = 5;
+    bytes[2] = 6;
     expect((await rejection(log.machine.install(stored(bytes)))).message).to.include('run a newer build');
   });
 });

@@ -35,7 +35,9 @@ describe('a trace', () => {
   });
 
   it('affects neither a result nor a digest in a log of calls', () => {
-    expect(logWith(asReleased(traced), PARENT).responses).to.deep.equal(logWith(asReleased(plain), undefined).responses);
+    expect(logWith(asReleased(traced), PARENT).responses).to.deep.equal(
+      logWith(asReleased(plain), undefined).responses,
+    );
   });
 
   it('stays with its task in a snapshot, also for an app that has its tracer by a spread', async () => {

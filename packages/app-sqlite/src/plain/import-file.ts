@@ -42,11 +42,7 @@ export async function importFile(app: DeclaredApp, options: ImportOptions): Prom
       throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
     connection.exec('BEGIN');
     const { manifest, migrations } = versionOf(app);
-    // Carried timers must give their effects the keys that they had in the source.
-    const inputKeys = carried === undefined ? 'used' : carried.meta.inputKeys;
-    const ofMode: Partial<Meta> =
-      migrations === undefined ? { mayRaise: true, inputKeys } : { inputKeys: 'used', base: '', migrations };
-    const meta = { now: 0, sequence: 0, ...carried?.meta, manifest, ...ofMode };
+    const meta: Meta = { now: 0, sequence: 0, ...carried?.meta, manifest, inputKeys: 'used', base: '', migrations };
     await writeBackup(backup, connection, { index: 1, term: 1, ...carried, meta });
     return backup;
   } catch (cause) {

@@ -8,6 +8,6 @@ export function hostStandIn(
   options: Parameters<typeof hostApp>[1],
 ): HostedApp<DeclaredApp> {
   const state: () => object = storage === 'sqlite' ? sqlite('CREATE TABLE unused (id)') : () => ({});
-  const app: DeclaredApp = defineApp({ name, replicate: 'changes', state, commands: { unused: () => undefined } });
+  const app: DeclaredApp = defineApp({ name, state, commands: { unused: () => undefined } });
   return hostApp(app, options);
 }

@@ -28,7 +28,7 @@ import type { Recording } from './recording.js';
 export interface Call {
   readonly mode: 'read' | 'write' | 'schema';
   readonly environment: Environment;
-  /** Set at the leader of an app that replicates changes. */
+  /** Set while the leader evaluates a command. */
   readonly recording: Recording | undefined;
   /** A failure of this node, or an `AppError` that has ended the transaction. It counts even if the app catches it. */
   failure?: Error;

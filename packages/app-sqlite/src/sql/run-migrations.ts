@@ -58,6 +58,12 @@ export function locationOf(form: SchemaForm, migration: string, sql: string): st
   return (form === 'text' ? '' : `the migration ${migration}: `) + (object ? `in the ${object[1]} ${object[2]}, ` : '');
 }
 
+/** Whether this statement copies the rows in a rebuild of drizzle-kit. */
+export function isRebuildCopy(sql: string): boolean {
+  const [verb, , target = ''] = tokenize(sql).map(nameOf);
+  return verb === 'insert' && target.startsWith(NEW);
+}
+
 /** Corrects drizzle-kit's rebuilds of tables. */
 function runCorrected(
   connection: Connection,

@@ -1,12 +1,16 @@
 // With a log of calls, each version has the migrations of the version before it, and then its own.
+import type { DeclaredApp } from '@lolraft/app';
 import type { SqlStep } from '@lolraft/app/internal';
-import { InvalidArgumentError } from '@lolraft/raft-core';
-import type { SqliteDeclaration } from '../sql/schema.js';
+import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
+import { isRebuildCopy } from '../sql/run-migrations.js';
+import { declarationOf, type SqliteDeclaration } from '../sql/schema.js';
+import { tokenize } from '../sql/tokens.js';
 import { addedSince } from './fingerprint.js';
 
 const MERGE_ADVICE =
   'A merged migration must follow all deployed ones: move it to the end of its list or journal, ' +
   'or give its folder a later time';
+const WRITING_VERBS = new Set(['insert', 'replace', 'update', 'delete', 'with']);
 
 /** See `DatabaseSchema.changesSince`. */
 export function changesSince(old: SqliteDeclaration, next: SqliteDeclaration): readonly SqlStep[] | undefined {
@@ -34,9 +38,28 @@ export function changesSince(old: SqliteDeclaration, next: SqliteDeclaration): r
 /** See `DatabaseSchema.explainChange`. */
 export function explainChange(fingerprint: string, written: readonly SqlStep[]): string {
   const added = addedSince(fingerprint, written);
-  const cause =
-    added === undefined
-      ? `a migration up to ${written.at(-1)?.name} was edited, added or removed since its deploy: restore those files`
-      : `it was deployed without the migration ${added.join(', ')}`;
-  return `${cause}. Only a new version may add one, beyond the last of previous. ${MERGE_ADVICE}`;
+  return added === undefined
+    ? `a migration up to ${written.at(-1)?.name} was edited, added or removed since its deploy`
+    : `it was deployed without the migration ${added.join(', ')}`;
+}
+
+/**
+ * If a version does not continue the SQL of its `previous`, only `migrate` runs, and yet all its migrations count as
+ * applied. The comparison of schemas finds one that `migrate` has left out, unless that changes only rows.
+ * @throws {AppError} if a migration after the first changes rows.
+ */
+export function checkNoneIsSkipped(app: DeclaredApp): void {
+  const [, ...later] = declarationOf(app).steps;
+  const skipped = later.find(({ statements }) => statements.some(changesRows));
+  if (skipped !== undefined)
+    throw new AppError(
+      'INVALID_VALUE',
+      `the migration ${skipped.name} would never run, because version ${app.version} does not continue the SQL of ` +
+        'previous, so only its migrate runs: deploy it without that migration, and add that once changes are logged',
+    );
+}
+
+function changesRows(sql: string): boolean {
+  // The copy within a rebuild of drizzle-kit changes no value.
+  return WRITING_VERBS.has(tokenize(sql)[0]?.text ?? '') && !isRebuildCopy(sql);
 }

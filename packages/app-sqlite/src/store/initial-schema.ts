@@ -1,10 +1,7 @@
 import type { DeclaredApp } from '@lolraft/app';
-import { type Environment, type StateTransaction, versionOf } from '@lolraft/app/internal';
 import { AppError, InvalidArgumentError } from '@lolraft/raft-core';
-import { Connection } from '../sql/binding.js';
 import { asAppError } from '../sql/errors.js';
-import { newTrial, type Trial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
-import { Writer } from '../sql/writer.js';
+import { newTrial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
 import { declarationOf } from '../sql/schema.js';
 
 /** Milliseconds. */
@@ -41,8 +38,8 @@ export class InitialSchema {
   }
 
   #schemaError(date: () => number): AppError | undefined {
-    const app = this.#app;
-    const hasNames = versionOf(app).migrations !== undefined;
+    const [module, app] = [this.#module, this.#app];
+    const declaration = declarationOf(app);
     const environment = {
       get now(): number {
         return date();
@@ -50,55 +47,21 @@ export class InitialSchema {
       seed: '',
     };
     try {
-      if (hasNames) this.#tryMigrations(environment);
-      else this.#inMemory(app, environment).connection.close();
+      withEmptyDatabase(module, (writer) => {
+        // A wrapper that runs SQL has to fail now.
+        writer.stateOf(app);
+        tryMigrations(module, writer, newTrial(declaration, environment));
+      });
       return undefined;
     } catch (thrown) {
       const error = asAppError(thrown);
       if (error === undefined) throw thrown;
       return new AppError(
         error.appCode,
-        hasNames
-          ? `the migrations of ${app.name} must also run on an empty database: ${error.message}`
-          : `correct the schema of version ${app.version} of ${app.name}: ${error.message}`,
+        declaration.form === 'text'
+          ? `correct the schema of ${app.name}: ${error.message}`
+          : `the migrations of ${app.name} must also run on an empty database: ${error.message}`,
       );
     }
-  }
-
-  /** A new database with the schema of `app`. */
-  #inMemory(app: DeclaredApp, environment: Environment): Writer {
-    const writer = new Writer(this.#module, new Connection(this.#module, ':memory:'));
-    try {
-      writer.migrate([{ app, run: () => undefined }], environment, true);
-      writer.commit();
-      return writer;
-    } catch (error) {
-      writer.connection.close();
-      throw error;
-    }
-  }
-
-  #tryMigrations(environment: Trial['environment']): void {
-    withEmptyDatabase(this.#module, (writer) => {
-      // A wrapper that runs SQL has to fail now.
-      writer.stateOf(this.#app);
-      tryMigrations(this.#module, writer, newTrial(declarationOf(this.#app), environment));
-    });
-  }
-
-  /** A query that arrives before the first entry reads the initial schema. */
-  read(app: DeclaredApp, environment: Environment): StateTransaction {
-    const writer = this.#inMemory(app, environment);
-    const transaction = writer.begin(app, 'read', environment);
-    return {
-      ...transaction,
-      end: () => {
-        try {
-          transaction.end();
-        } finally {
-          writer.connection.close();
-        }
-      },
-    };
   }
 }

@@ -8,6 +8,7 @@ import type { RecordedMigrations } from '../sql/replay.js';
 import { newTrial, type Trial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
 import type { Writer } from '../sql/writer.js';
 import { isIndexOnly } from '../steps/index-only.js';
+import { checkNoneIsSkipped } from '../steps/versions.js';
 import type { InitialSchema } from './initial-schema.js';
 import type { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
@@ -76,6 +77,9 @@ export class Migrator {
   /** See `Engine.migrate`. */
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void {
     const isNew = !this.#deps.machine.usesEngine;
+    // Only a trial may refuse. A stored upgrade keeps its result.
+    if (isTrial)
+      for (const { app, changes } of steps.slice(isNew ? 1 : 0)) if (changes === undefined) checkNoneIsSkipped(app);
     try {
       this.#change((writer) => writer.migrate(steps, environment, isNew), isTrial);
     } catch (error) {

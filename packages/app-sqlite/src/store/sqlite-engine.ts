@@ -7,6 +7,7 @@ import type {
   EngineMachine,
   EngineOptions,
   Environment,
+  Meta,
   MigrationStep,
   RunningQuery,
   SqlRows,
@@ -87,6 +88,8 @@ export class SqliteEngine implements Engine {
   #mayRepeat = false;
   /** Set while a thread builds indexes, in a batch that has changed no row. */
   #isReadable = false;
+  /** The build's option `last`, until the warning about it is logged. */
+  #last: string | undefined;
 
   constructor(machine: EngineMachine, options: EngineOptions) {
     const { module, build } = loadBinding(options.sqlite);
@@ -96,6 +99,7 @@ export class SqliteEngine implements Engine {
     this.#machine = machine;
     this.#log = options.log;
     this.#initialSchema = new InitialSchema(module, machine.latest.app);
+    if (options.folder !== undefined) this.#last = declarationOf(machine.latest.app).history?.last;
     this.#slowCalls = new SlowCalls(options.log);
     this.#lockWait = new LockWait(options.log);
     this.#store = new Store(module, options);
@@ -120,6 +124,7 @@ export class SqliteEngine implements Engine {
       open: async () => {
         const { meta, tasks } = await store.open();
         machine.resume(meta, tasks);
+        this.#warnOfLast(meta);
       },
       checkpoint: () => {
         store.needsCheckpoint = false;
@@ -143,13 +148,15 @@ export class SqliteEngine implements Engine {
   }
 
   attach(host: AppHost): void {
-    const { app, manifest } = this.#machine.latest;
-    const last = declarationOf(app).history?.last;
-    // A log of calls has needed that option.
-    if (last !== undefined && manifest.replicate === 'changes' && this.durableState !== undefined)
-      this.#log(`no migration after ${last} will run: remove the option last of migrations()`);
     this.#lockWait.host = host;
     this.#store.stop = (error) => host.fail?.(error);
+  }
+
+  /** A log of calls would refuse a build without that option, so the advice waits for the log of changes. */
+  #warnOfLast({ manifest }: Meta): void {
+    if (this.#last === undefined || manifest?.replicate !== 'changes') return;
+    this.#log(`no migration after ${this.#last} will run: remove the option last of migrations()`);
+    this.#last = undefined;
   }
 
   get wantsCheckpoint(): boolean {
@@ -337,6 +344,7 @@ export class SqliteEngine implements Engine {
     saveTasks(records, tasks, changedTasks);
     saveResponses(records, commands, responses, this.#changes);
     saveState(records, { position, meta, tasks });
+    this.#warnOfLast(meta);
     return position;
   }
 
@@ -347,7 +355,7 @@ export class SqliteEngine implements Engine {
 
   begin(app: DeclaredApp, mode: 'read' | 'write', name: string, environment: Environment): StateTransaction {
     if (mode === 'write' && this.#knownFailure !== undefined) return failing(this.#knownFailure);
-    if (!this.#machine.usesEngine) return this.#initialSchema.read(app, environment);
+    if (!this.#machine.usesEngine) throw new UnavailableError('this node has no database yet', 'not_applied');
     const transaction = this.#store.writer.begin(app, mode, environment, this.#mayRepeat);
     const startedAt = this.#slowCalls.begin();
     return {
@@ -439,7 +447,10 @@ export class SqliteEngine implements Engine {
           throwStorageError(error);
         }
       },
-      finish: (meta, tasks) => loader.finish(meta, tasks).catch(throwStorageError),
+      finish: async (meta, tasks) => {
+        await loader.finish(meta, tasks).catch(throwStorageError);
+        this.#warnOfLast(meta);
+      },
       close: () => loader.close(),
     };
   }

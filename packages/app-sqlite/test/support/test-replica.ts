@@ -31,7 +31,6 @@ export function stored(bytes: Uint8Array): StoredSnapshot {
 
 export type Call = readonly [name: string, input: unknown];
 
-const headerOf = ([name]: Call): Entry => ({ type: 'command', name, version: 1, ...STAMP });
 const inputOf = ([name, input]: Call): string => encode(input, () => name);
 
 /**
@@ -70,14 +69,16 @@ export class TestReplica implements AsyncDisposable {
     const { machine } = this.replica;
     if (machine.mode === 'calls') {
       const init = machine.latest.manifest;
-      return this.apply(calls.map((call, i) => this.#entry(i + 1, { ...headerOf(call), init }, inputOf(call))));
+      return this.apply(calls.map((call, i) => this.#entry(i + 1, { ...this.#headerOf(call), init }, inputOf(call))));
     }
     if (machine.meta.manifest === undefined) await this.migrate();
     const results: unknown[] = [];
     while (results.length < calls.length) {
       let entries: AppliedCommand[] = [];
       await until(() => (entries = this.evaluate(...calls.slice(results.length))).length > 0, 'a call is evaluated');
-      results.push(...(await this.apply(entries)));
+      const outcomes = await this.apply(entries);
+      // As a client does, it repeats the calls that a failure at the commit has made stale.
+      results.push(...outcomes.filter((outcome) => outcome !== 'VERSION_PENDING'));
     }
     return results;
   }
@@ -90,7 +91,7 @@ export class TestReplica implements AsyncDisposable {
     for (const call of calls) {
       const { maxBytes } = this;
       const slot = { index: appliedIndex + entries.length + 1, term: 1, appliedIndex, isIdle: true, maxBytes };
-      const payload = evaluator.evaluate(encodeMessage(headerOf(call), inputOf(call)), slot);
+      const payload = evaluator.evaluate(encodeMessage(this.#headerOf(call), inputOf(call)), slot);
       if (payload === undefined) break;
       entries.push({ index: slot.index, term: 1, time: 0, payload });
     }
@@ -127,6 +128,11 @@ export class TestReplica implements AsyncDisposable {
     await this.apply(await this.record());
   }
 
+  #headerOf([name]: Call): Entry {
+    const { rules, latest } = this.replica.machine;
+    return { type: 'command', name, version: (rules ?? latest).app.version, ...STAMP };
+  }
+
   #entry(offset: number, entry: Entry, input?: string): AppliedCommand {
     return { index: this.log.length + offset, term: 1, time: 0, payload: encodeMessage(entry, input) };
   }
@@ -145,12 +151,36 @@ export class TestReplica implements AsyncDisposable {
     });
   }
 
+  /**
+   * For a log of calls: a replica of a later version that has applied this log, and has then tried and run `migrate`.
+   * @throws the error of the trial.
+   */
+  async upgraded(app: DeclaredApp): Promise<TestReplica> {
+    const next = new TestReplica(app, 'memory');
+    try {
+      await next.apply(this.log);
+      const { calls, latest } = next.replica.machine;
+      calls.tryMigration(latest);
+      for (const type of ['pause', 'upgrade'] as const)
+        await next.apply([next.#entry(1, { type, target: latest.manifest, ...STAMP })]);
+      return next;
+    } catch (error) {
+      await next[Symbol.asyncDispose]();
+      throw error;
+    }
+  }
+
   async sql(sql: Sql): Promise<unknown> {
     return (await this.batch(['sql', sql]))[0];
   }
 
   async state(): Promise<string> {
     return String(await textOf(this.replica.machine.comparableState()));
+  }
+
+  /** The `state` without `Meta.base`, to compare replicas whose last entries have different indexes. */
+  async contents(): Promise<string> {
+    return (await this.state()).replace(`"base":"${this.replica.machine.meta.base}"`, '');
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

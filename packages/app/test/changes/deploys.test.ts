@@ -23,8 +23,7 @@ const parts = {
   commands,
   queries: { ran: ({ ran }: State) => ran, rows: ({ rows }: State) => [...rows.values()] },
 };
-const withMigrations = (migrations: Record<string, Migration<State>>) =>
-  defineApp({ ...parts, migrations });
+const withMigrations = (migrations: Record<string, Migration<State>>) => defineApp({ ...parts, migrations });
 const build = (...names: string[]) =>
   withMigrations(Object.fromEntries(names.map((name) => [name, ({ ran }: State) => ran.push(name)])));
 const withSchema = (add: z.ZodType<object, object>) => defineApp({ ...parts, input: { add } });
@@ -212,8 +211,7 @@ describe('a deploy', () => {
 
   it("makes a query wait rather than drop a newer caller's field", async () => {
     const queries = { echo: (_: State, input: object) => input };
-    const withQuery = (echo: z.ZodType<object, object>) =>
-      defineApp({ ...parts, queries, input: { echo } });
+    const withQuery = (echo: z.ZodType<object, object>) => defineApp({ ...parts, queries, input: { echo } });
     await using cluster = await Cluster.of(withQuery(z.object({})));
     const newer = cluster.clientOf(withQuery(z.object({ owner: z.string() })));
     expect(await cluster.client.queries.echo({ owner: 'a' }, ONCE)).to.deep.equal({});
