@@ -3,7 +3,14 @@ import { encodeError } from '@lolraft/raft-core/internal';
 import { versionPending } from '../errors.js';
 import { beginEntry, type Commands, dateAfter, evaluate, responseWithoutResult } from '../machine/evaluate.js';
 import { keyClockAfter } from '../machine/key-clock.js';
-import { decodeMessage, type Entry, hasChanges, isMessage, isMigrationEntry } from '../machine/messages.js';
+import {
+  decodeMessage,
+  type Entry,
+  hasChanges,
+  isMessage,
+  isMigrationEntry,
+  type Message,
+} from '../machine/messages.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import type { StateChanges } from '../state/changes.js';
 import { storeChanges } from '../state/stored-state.js';
@@ -37,6 +44,8 @@ export class ChangeLog {
   readonly migrations: MigrationLog;
   /** By index, in order: those that are in flight. `LeaderEvaluator` adds and deletes them. */
   readonly ownEntries = new Map<number, OwnEntry>();
+  /** On shards: the entries of the present batch, by their payloads. The shard has decoded them for their keys. */
+  readonly decoded = new Map<Uint8Array, Message<Entry>>();
   readonly #machine: ReplicatedState;
 
   constructor(machine: ReplicatedState) {
@@ -55,7 +64,7 @@ export class ChangeLog {
   apply(command: AppliedCommand): Uint8Array {
     const own = this.ownEntries.get(command.index);
     if (own?.term === command.term) return this.#store(own.entry, own.changes, command.index, own.base, own);
-    const { header: entry, input } = decodeMessage<Entry>(command.payload);
+    const { header: entry, input } = this.decoded.get(command.payload) ?? decodeMessage<Entry>(command.payload);
     if (isMigrationEntry(entry)) return this.migrations.apply(entry, input, command);
     // A call may have entered the log right after the entry that has ended the log of calls.
     if (!hasChanges(command.payload)) return staleResponse();

@@ -37,13 +37,16 @@ export class GrowthCheck {
     return this.#hasReserve || !this.#options.storesResult;
   }
 
-  /** @param changes undefined for a database, whose rows are not on the heap. */
-  allows({ state, tasks }: Contents, changes: StateChanges | undefined, scope: CommandScope): boolean {
+  /**
+   * @param changes undefined for a database, whose rows are not on the heap.
+   * @param key on shards: that of the command.
+   */
+  allows({ state, tasks }: Contents, changes: StateChanges | undefined, scope: CommandScope, key = ''): boolean {
     const after = changes === undefined ? state : storeChanges(cloneState(state), changes);
     const stateGrowth = heapBytesOfState(after) - heapBytesOfState(state);
     let growth = stateGrowth - this.#options.freed;
     for (const [id, task] of scope.changes ?? [])
-      growth += heapBytesOfRecord(task) - heapBytesOfRecord(tasks.get('', id));
+      growth += heapBytesOfRecord(task) - heapBytesOfRecord(tasks.get(key, id));
     if (this.#hasReserve) return stateGrowth < 0 || growth <= SMALL_BYTES;
     return growth < 0 || (growth === 0 && this.fitsOutcome);
   }

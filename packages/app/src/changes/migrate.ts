@@ -2,14 +2,20 @@
 import { type Stepwise, TimeSlicer } from '@lolraft/raft-core/internal';
 import { type EntryWriter, writeEntry } from '../group/leader.js';
 import type { NamedMigration } from '../declared-migrations.js';
+import type { Runner } from '../machine/runner.js';
 import { recordsOf } from './plan.js';
-import { type MigrationObserver, recordMigrations } from './record-migrations.js';
+import { type MigrationObserver, recordMigrations, type RunMigration } from './record-migrations.js';
 
 /** Characters of a fragment. */
 const FRAGMENT_LENGTH = 64 * 1024;
 const MAX_IN_FLIGHT = 32;
 /** Milliseconds for which fragments may queue on a link. The rounds of reads wait behind them. */
 const MAX_QUEUE_DELAY = 250;
+
+export interface MigrationRunner extends Runner {
+  /** On shards: replaces the run on the whole state. */
+  readonly runMigration?: RunMigration;
+}
 
 /**
  * Runs all pending migrations or none. No command may be evaluated meanwhile. It returns early if the term ends.
@@ -71,7 +77,9 @@ async function record(
 ): Promise<string[] | undefined> {
   const { machine, entries, signal } = leader;
   const { engine, meta } = machine;
-  if (engine === undefined) return inSlices(leader, recordMigrations(machine.latest, machine, pending, observe));
+  const { runMigration }: MigrationRunner = machine.runner;
+  if (engine === undefined)
+    return inSlices(leader, recordMigrations(machine.latest, machine, pending, observe, runMigration));
   const environment = { now: meta.now, seed: `${entries.seed} ${meta.base as string}` };
   try {
     return [

@@ -50,15 +50,16 @@ function byExpiry(a: Position, b: Position): number {
 export class ResultIndex {
   bytes = 0;
   #byExpiry = newTree<Position, StoredResult>(byExpiry);
-  #bytesByKey = new Map<string, number>();
+  #bytesByKey = newTree<string, number>(compareStrings);
   /** The sizes of the results that expire after `time`. Expired ones stay until a command deletes them. */
   readonly #unexpired = { time: -Infinity, bytes: 0, byKey: new KeySizes(MAX_BYTES_OF_SHARD_KEY) };
 
+  /** It takes constant time. The copy is for evaluating commands, so it has no `unexpiredAt`. */
   clone(): ResultIndex {
     const copy = new ResultIndex();
     copy.bytes = this.bytes;
     copy.#byExpiry = this.#byExpiry.clone();
-    copy.#bytesByKey = new Map(this.#bytesByKey);
+    copy.#bytesByKey = this.#bytesByKey.clone();
     copy.#unexpired.time = Infinity;
     return copy;
   }

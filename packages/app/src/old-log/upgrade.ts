@@ -25,6 +25,14 @@ export interface Leader extends GroupLeader {
   readonly workers: { readonly handles: (task: Task) => boolean };
 }
 
+/** On shards: what the map of shards says of the end of the log of calls. */
+export interface ServiceVersion {
+  /** No group migrates beyond it. 0 until this host has read the map, and Infinity while the map has no version. */
+  readonly version: number;
+  /** Whether it never changes, so that the groups which have reached it end their logs of calls. */
+  readonly isFinal: boolean;
+}
+
 type TrialDeps = Pick<Leader, 'machine' | 'log'> & Partial<Pick<Leader, 'workers'>>;
 
 interface MigrationError {
@@ -48,6 +56,8 @@ interface Trial {
  * the leader its term. The pause is in the log, and each node remembers its trial, so a later leader can end it.
  */
 export class Upgrader {
+  /** Set if the group is a shard of a service. */
+  service: (() => ServiceVersion) | undefined;
   #trial: Trial | undefined;
   /** The code of a class app cannot read a pause in the log. So its migration is tried before the pause too. */
   #hasClassPassed = false;
@@ -67,13 +77,24 @@ export class Upgrader {
     const logged = new Set<string>();
     while (!signal.aborted && logsCalls()) {
       const { manifest, pausedFor, upgradeFailure } = machine.meta;
+      const { version: allowed, isFinal } = this.service?.() ?? { version: target.version, isFinal: true };
       if (pausedFor !== undefined) {
-        await (isSameCode(pausedFor, target) ? this.#endPause(leader) : writeEntry(leader, { type: 'resume' }));
+        const isOwn = isSameCode(pausedFor, target) && target.version <= allowed;
+        await (isOwn ? this.#endPause(leader) : writeEntry(leader, { type: 'resume' }));
         continue;
       }
       if (manifest?.version === target.version) {
         if (machine.code.keepsCalls === true) return;
-        await endCalls(leader);
+        await (isFinal && allowed === target.version ? endCalls(leader) : waitFor(host.clock, POLL_INTERVAL, signal));
+        continue;
+      }
+      if (target.version > allowed) {
+        const line =
+          `the data has version ${allowed} for good, and this build has version ${target.version}: ` +
+          `write version: ${allowed}, and change data by a named migration (docs/deploying.md)`;
+        if (isFinal && !logged.has(line)) log(line);
+        if (isFinal) logged.add(line);
+        await waitFor(host.clock, POLL_INTERVAL, signal);
         continue;
       }
       const members = await describeMembers(host);

@@ -1,5 +1,6 @@
 import { isTask, type Task, type Tasks } from '../machine/tasks.js';
-import type { Tree } from '../state/tree.js';
+import type { StoredState } from '../state/stored-state.js';
+import { newRowTree, type RowTree, type Tree } from '../state/tree.js';
 import { decodeKey, encodeKey, type Key, prefixEnd } from '../state/keys.js';
 
 /** Shard keys from `from` (inclusive) to `to` (exclusive). Without `to`, the range is unbounded. */
@@ -58,4 +59,15 @@ export function tasksOf({ byId }: Tasks, key: string): Task[] {
   return entriesOf(byId, key)
     .map(([, record]) => record)
     .filter(isTask);
+}
+
+/** A state with only the rows of one shard key. */
+export function partOf({ fields, tables }: StoredState, key: string): StoredState {
+  const parts = new Map<string, RowTree>();
+  for (const [name, tree] of tables) {
+    const part = newRowTree();
+    part.setPairs(entriesOf(tree, key));
+    parts.set(name, part);
+  }
+  return { fields, tables: parts };
 }

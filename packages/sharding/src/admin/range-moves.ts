@@ -3,10 +3,12 @@ import { BUSY, REFUSED } from '../directory/change-map.js';
 import type { MapChange, MapChanged } from '../directory/changes.js';
 import { sameIds } from '../directory/group-records.js';
 import { groupOf, groupOfEpoch, type Move, type ShardMap, shardsOf } from '../directory/shard-map.js';
+import { SHARDS_DIFFER } from '../group/not-here.js';
 import { describeRange, type Key, type KeyRange, sameRange } from '../keys/key-range.js';
 import { conditionsOf } from '../planner/conditions.js';
 import { placeNewWith } from '../planner/plan.js';
 import { ServiceView } from '../survey/service-view.js';
+import { differenceOf } from '../survey/shard-shapes.js';
 import type { AdminCallOptions, AdminClient } from './admin-client.js';
 
 /** A range and its destination. */
@@ -75,9 +77,21 @@ export class RangeMoves {
       request = await requestOf(map);
       if (request === undefined) return undefined;
       checkSameGoal(map, request);
+      await this.#checkShapes(map, request);
       return { type: 'move', ...request, expected: map.epoch };
     });
     return request === undefined ? this.#client.map() : this.#waitForMove(request, changed, options);
+  }
+
+  /**
+   * The target would refuse the first piece, which cancels the move without a reason for its caller.
+   * @throws {AppError} `SHARDS_DIFFER`
+   */
+  async #checkShapes(map: ShardMap, { range, to }: MoveRequest): Promise<void> {
+    const from = shardsOf(map, range)[0]?.group;
+    if (typeof to !== 'string' || from === undefined) return;
+    const difference = differenceOf(new ServiceView(map, (await this.#client.currentView()).reports), from, to);
+    if (difference !== undefined) throw new AppError(SHARDS_DIFFER, `${difference}: finish the deploy`);
   }
 
   /** Waits for the end of a move. */

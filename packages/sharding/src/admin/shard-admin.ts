@@ -37,6 +37,7 @@ const RECOVERY_OPTIONS = {
  * - `SHARD_BUSY`: The group takes part in another move or change of members. Retry after it.
  * - `SHARD_MAP_CHANGED`: The change expected another epoch. Read the map again.
  * - `SHARD_MOVE_CANCELLED`: The move was cancelled while the call waited for it.
+ * - `SHARDS_DIFFER`: The two groups of a move have different migrations, tables or logs. Finish the deploy.
  * - `SHARD_MOVE_NOT_FOUND`: No such move is under way.
  * - `SHARD_PLAN_UNFINISHED`: Some planned changes could not be made. Plan again.
  * - `SHARD_NOT_HERE`: The key has moved to another group. No effect; clients retry by themselves.

@@ -1,5 +1,5 @@
 /*
- * A large backup of shards is restored shard by shard. The rules:
+ * A backup that is large, or has unequal shards, is restored shard by shard. The rules:
  *
  * 1. The first group begins with the backup itself as its snapshot: the backup is "staged" there. So Raft replicates it
  *    and keeps it through crashes, and the cluster id depends on it, as for any other restore.

@@ -1,13 +1,10 @@
 import type { Background, DeclaredApp } from '@lolraft/app';
-import { type LocalReport, versionOfSnapshot } from '@lolraft/app/internal';
+import type { LocalReport, RestorePlan } from '@lolraft/app/internal';
 import type { ClientTransport, RaftHost, RestoreSource, SnapshotPart } from '@lolraft/raft-core';
-import { openResource } from '@lolraft/raft-core/internal';
-import { BackupReader } from '../backup/backup-format.js';
 import { joinShards } from '../backup/join-shards.js';
 import { type ReadShardsOptions, SHARD_TIMEOUT } from '../backup/read-shards.js';
 import { saveBackup } from '../backup/save-backup.js';
 import { ShardClient } from '../client/shard-client.js';
-import { openShardState } from '../group/shard-snapshot.js';
 import { FailureReporter } from '../host/failure-reporter.js';
 import { type ShardComposition, shardComposition } from '../host/shard-composition.js';
 import { ShardRuntime } from '../host/shard-runtime.js';
@@ -15,6 +12,7 @@ import type { ShardRuntimeOptions } from '../host/shard-runtime-options.js';
 import { tlsOnly } from '../host/tls-only.js';
 import { namesText } from '../survey/diagnose.js';
 import { hostShardedApp } from './host-sharded-app.js';
+import { planOfBackup } from './restore-plan.js';
 import type { AppWithKeys } from './shard-keys.js';
 import { readShardOptions, type ShardOptions } from './shard-options.js';
 
@@ -30,8 +28,8 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   /** Names the groups on this node whose last migration has failed. */
   readonly failedMigrations: () => string;
   readonly pauseWork: () => void;
-  /** The oldest version of the app that a result of `convertBackup` has. It reads all of that. @throws {RaftError} */
-  readonly versionOfBackup: (converted: RestoreSource) => Promise<number | undefined>;
+  /** What the code would do with a result of `convertBackup`. It reads all of that. @throws {RaftError} */
+  readonly planOfBackup: (converted: RestoreSource) => Promise<RestorePlan | undefined>;
   /** Turns a backup into the snapshot of the first group. `warn` receives what that drops. */
   readonly convertBackup: (backup: RestoreSource, warn: (text: string) => void) => RestoreSource;
   readonly compose: (options: ComposeOptions) => ShardComposition & {
@@ -45,17 +43,6 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   readonly knowsMap: () => boolean;
   /** The addresses of the hosts that the node knew at its start. */
   readonly endpoints: () => readonly string[];
-}
-
-async function versionOfBackup(converted: RestoreSource): Promise<number | undefined> {
-  const { app, backup } = await openShardState((await openResource(converted())).state);
-  if (backup === undefined) return versionOfSnapshot(app);
-  let oldest: number | undefined;
-  for await (const { snapshot } of new BackupReader(backup).shards()) {
-    const version = await versionOfSnapshot(snapshot.read());
-    if (version !== undefined) oldest = Math.min(oldest ?? version, version);
-  }
-  return oldest;
 }
 
 /** @throws {InvalidArgumentError} */
@@ -73,11 +60,11 @@ export function nodeParts<A extends DeclaredApp>(
   return {
     handle: app.handle,
     cron: app.cron,
-    localReport: app.localReport,
+    localReport: () => app.localReport(composed?.ownGroups),
     pauseWork: app.pauseWork,
     failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup, warn) => joinShards(backup, app, warn),
-    versionOfBackup,
+    planOfBackup: (converted) => planOfBackup(sharded.app, converted),
     knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,
     endpoints: () => composed?.endpoints ?? [],
     compose({ initial, members, restore, clients, credential, usesTls }) {

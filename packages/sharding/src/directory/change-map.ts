@@ -17,6 +17,7 @@ import {
   type ShardHostRecord,
   type ShardMap,
   shardsOf,
+  type LastVersion,
   withRangeIn,
 } from './shard-map.js';
 
@@ -89,6 +90,8 @@ function applyChange(map: ShardMap, change: Exclude<MapChange, { type: 'recover'
       const { isRestoring, ...restored } = map;
       return isRestoring === true ? { ...restored, keepsFirst: true } : map;
     }
+    case 'lastVersion':
+      return withLastVersion(map, change);
     case 'place':
       return place(map, change.group, change.hosts);
     case 'step':
@@ -111,6 +114,14 @@ function applyChange(map: ShardMap, change: Exclude<MapChange, { type: 'recover'
       // A change from a newer build. Skipping it would make replicas diverge (rule 20).
       throw new UnknownEntryError(`this build does not know the change ${JSON.stringify(change satisfies never)}`);
   }
+}
+
+function withLastVersion(map: ShardMap, { version, isFinal }: LastVersion): ShardMap {
+  const { lastVersion: last } = map;
+  if (last?.version === version && (last.isFinal || !isFinal)) return map;
+  if (last?.isFinal === true) refuse(`the data has version ${last.version} for good`);
+  if (isFinal && last?.version !== version) refuse(`version ${version} has not been proposed`);
+  return { ...map, lastVersion: { version, isFinal } };
 }
 
 function configure(map: ShardMap, change: Extract<MapChange, { type: 'configure' }>): ShardMap {

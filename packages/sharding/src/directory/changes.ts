@@ -24,6 +24,8 @@ export type MapChange =
   | { readonly type: 'restore'; readonly range: KeyRange; readonly to: readonly string[] }
   /** No shard is staged any more. */
   | { readonly type: 'restored' }
+  /** Sets `lastVersion` of the map, unless that is final. It needs cluster version 11. */
+  | { readonly type: 'lastVersion'; readonly version: number; readonly isFinal: boolean; readonly expected: number }
   | StepChange
   | ReconcilerChange;
 

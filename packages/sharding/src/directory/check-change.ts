@@ -78,6 +78,7 @@ const FIELDS: Readonly<Record<MapChange['type'], Fields>> = {
   move: { range: isRange, to: (value) => isString(value) || isStrings(value), expected },
   restore: { range: isRange, to: isStrings },
   restored: {},
+  lastVersion: { version: isInteger, isFinal: isBoolean, expected: isInteger },
   place: { group: isString, hosts: isStrings, expected },
   step: { move: isInteger, phase: (value) => ['switch', 'clean', 'cancel', 'done'].includes(value as string) },
   placed: { group: isString, hosts: isStrings },

@@ -1,8 +1,16 @@
-import { AppError, type CodedApp, CorruptionError, jsonCodec, type StoredSnapshot, typedApp } from '@lolraft/raft-core';
+import {
+  AppError,
+  type CodedApp,
+  CorruptionError,
+  jsonCodec,
+  requireClusterVersion,
+  type StoredSnapshot,
+  typedApp,
+} from '@lolraft/raft-core';
 import type { MapChange, MapChanged } from './changes.js';
 import { BUSY, type ChangedMap, changeMap, REFUSED } from './change-map.js';
 import { checkChange } from './check-change.js';
-import { EMPTY_MAP, type ShardMap } from './shard-map.js';
+import { EMPTY_MAP, LAST_VERSION_SINCE, type ShardMap } from './shard-map.js';
 
 /** The default name of the group that stores the shard map. */
 export const DIRECTORY = 'directory';
@@ -51,8 +59,10 @@ export function observedDirectoryApp(
         return { read: () => [new TextEncoder().encode(JSON.stringify(view))] };
       },
       roleOfCommand: () => 'admin',
-      validate: (change) => {
+      validate: (change, { clusterVersion }) => {
         checkChange(change);
+        if (change.type === 'lastVersion')
+          requireClusterVersion(LAST_VERSION_SINCE, clusterVersion, 'the end of a log of calls');
         // The initial policy has no effect after another one, so an earlier change would reset all other settings.
         if (change.type === 'configure' && change.unlessSet !== true && map.policy === undefined && isNewService())
           throw new AppError(BUSY, 'the map of shards has no initial policy yet', { retryable: true });

@@ -69,6 +69,16 @@ export interface Move {
   readonly phase: MovePhase;
 }
 
+/** @internal No group migrates beyond this version. */
+export interface LastVersion {
+  readonly version: number;
+  /** If set, it never changes, and the groups may end their logs of calls. */
+  readonly isFinal: boolean;
+}
+
+/** @internal The cluster version from which a map may have a `lastVersion`, and a shard may log changes. */
+export const LAST_VERSION_SINCE = 11;
+
 /**
  * The state of the directory: which group serves which keys, on which hosts. It is an immutable plain value.
  *
@@ -115,6 +125,8 @@ export interface ShardMap {
   readonly isRestoring?: true | undefined;
   /** @internal A restore has left the first group without keys. It stays, because commands use it by default. */
   readonly keepsFirst?: true | undefined;
+  /** @internal For a declared app: the `version` at which its logs of calls end. See `switch/service-switch.ts`. */
+  readonly lastVersion?: LastVersion | undefined;
   readonly moves: readonly Move[];
   /** How many replicas a group is to have. */
   readonly replicas: number;

@@ -7,7 +7,7 @@ import type { MapServiceDeps, Survey } from '../directory/map-service.js';
 import { EMPTY_MAP, type ShardMap } from '../directory/shard-map.js';
 import type { ShardApp } from '../group/shard-app.js';
 import type { Key } from '../keys/key-range.js';
-import { hostReport } from '../survey/host-report.js';
+import { hostReport, type ReportSources } from '../survey/host-report.js';
 import { inferMap } from '../survey/infer-map.js';
 import type { HostQuota, HostReport } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
@@ -39,6 +39,7 @@ export interface HostReportsOptions {
   /** @throws {UnavailableError} while the host starts. */
   readonly begun: () => RunningHost;
   readonly appOf: (group: string) => ShardApp | undefined;
+  readonly hooks: ReportSources['hooks'];
   readonly quota: (() => HostQuota) | undefined;
   readonly onTrouble: ((what: string, error: unknown) => void) | undefined;
 }
@@ -56,11 +57,12 @@ export class HostReports implements MapServiceDeps {
 
   report(): Promise<HostReport> {
     const { host, clock, sizes, agent, note } = this.#options.begun();
-    const { appOf, quota } = this.#options;
+    const { appOf, hooks, quota } = this.#options;
     return hostReport({
       host,
       clock,
       appOf,
+      hooks,
       sizes,
       quota: quota?.(),
       problem: agent.problem,

@@ -42,6 +42,7 @@ import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { ShardSizes } from '../survey/shard-sizes.js';
 import { surveyHost } from '../survey/survey.js';
+import { ServiceSwitch } from '../switch/service-switch.js';
 import { Conversion, groupsBeforeMap } from './conversion.js';
 import { unconvertedProblem } from '../survey/findings.js';
 import { HostNote } from './host-note.js';
@@ -68,6 +69,7 @@ interface Running {
   /** The addresses of this host and others, as known at its start. */
   readonly endpoints: readonly string[];
   readonly conversion: Conversion;
+  readonly serviceSwitch: ServiceSwitch | undefined;
   readonly onClaim: (claim: MapClaim) => Promise<void>;
   readonly stopListening: () => void;
 }
@@ -137,6 +139,7 @@ export class ShardRuntime implements AsyncDisposable {
       running: () => this.#running,
       begun: () => this.#started,
       appOf: (group) => this.#apps.get(group),
+      hooks: options.app as AppWithHooks,
       quota: options.quota,
       onTrouble: options.onTrouble,
     });
@@ -207,6 +210,12 @@ export class ShardRuntime implements AsyncDisposable {
     return conversion.problem ?? (unconverted && problemLine(unconverted));
   }
 
+  /** @internal While this host leads the directory: what keeps the logs of calls of a declared app from ending. */
+  get switchObstacles(): readonly string[] {
+    const { host, serviceSwitch } = this.#running ?? {};
+    return host?.groups.get(groupId(DIRECTORY))?.isLeader === true ? (serviceSwitch?.obstacles ?? []) : [];
+  }
+
   /** @internal Addresses by which clients in this process reach the service. Empty until `begin`. */
   get endpoints(): readonly string[] {
     return this.#running?.endpoints ?? [];
@@ -228,7 +237,7 @@ export class ShardRuntime implements AsyncDisposable {
     const { clock = systemClock(), times, onTrouble } = this.#options;
     const intervalPerHost = 2 * (times?.interval ?? COORDINATOR_TIMES.interval);
     const refusal = (): string | undefined => this.#running?.agent.refusal;
-    const sources = { health: () => this.health(), ownGroups: () => this.#ownGroups(), refusal };
+    const sources = { health: () => this.health(), ownGroups: () => this.ownGroups, refusal };
     this.#monitor ??= new SurveyMonitor({ ...sources, clock, intervalPerHost, onTrouble });
     if (this.#running !== undefined && this.#closing === undefined) this.#monitor.start();
     return this.#monitor;
@@ -273,7 +282,8 @@ export class ShardRuntime implements AsyncDisposable {
     return added.length === 0 ? wanted : [...new Set([...wanted, ...added])].sort();
   }
 
-  #ownGroups(): readonly string[] | undefined {
+  /** @internal See `MonitorDeps.ownGroups`. */
+  get ownGroups(): readonly string[] | undefined {
     if (this.#running === undefined) return undefined;
     const { host, directory, agent, note } = this.#running;
     // A host that does not follow the map, or has only an inferred one, continues with its current groups.
@@ -307,7 +317,7 @@ export class ShardRuntime implements AsyncDisposable {
       policy,
     } = this.#options;
     const note = new HostNote(host);
-    const { onRestoring }: AppWithHooks = app;
+    const { onRestoring, onMap, describeBuild: build }: AppWithHooks = app;
     onRestoring?.(note.isRestoring);
     host.useRemovalTimes((node) => this.directory?.committed.removals?.find(({ id }) => id === node)?.time);
     host.useHosts((node) => {
@@ -367,9 +377,11 @@ export class ShardRuntime implements AsyncDisposable {
     });
     const groups = new GroupClients(caller);
     const common = { directory, clock, times, ...(onTrouble === undefined ? undefined : { onTrouble }) };
+    const serviceSwitch = build && new ServiceSwitch({ directory, groups, build, saveBackups: async () => undefined });
     const coordinator = new MoveCoordinator({
       ...common,
       groups,
+      serviceSwitch,
       keepsKeys: (group) => group === first && this.#options.conversionObstacle?.() !== undefined,
       isActive: () => host.groups.get(groupId(DIRECTORY))?.isLeader === true,
     });
@@ -396,6 +408,7 @@ export class ShardRuntime implements AsyncDisposable {
       onMap: (map) => {
         groups.retain(map);
         onRestoring?.(map.isRestoring === true);
+        onMap?.(map);
       },
       fetchRegistered: (map) => surveyHost(host.id, map, groups),
       warn,
@@ -408,7 +421,7 @@ export class ShardRuntime implements AsyncDisposable {
       },
       ...(zone === undefined ? undefined : { zone }),
     });
-    const parts = { directory, groups, coordinator, agent, note, conversion, sizes };
+    const parts = { directory, groups, coordinator, agent, note, conversion, sizes, serviceSwitch };
     const onClaim = async (claim: MapClaim): Promise<void> => {
       await refuseSecondMap(claim, { host, note, directory, initialGroups, warn });
       if (claim.map !== undefined && claim.map === note.mapId) await agent.stopIfExcluded(claim.generation);

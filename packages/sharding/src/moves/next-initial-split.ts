@@ -1,5 +1,7 @@
+import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { type ShardMap, shardsOf } from '../directory/shard-map.js';
 import { ALL_KEYS, holdsKey, type KeyRange } from '../keys/key-range.js';
+import type { ServiceView } from '../survey/service-view.js';
 
 /**
  * The next range to split off for the initial split keys, or undefined if none can start now. It halves the idle shard
@@ -19,4 +21,11 @@ export function nextInitialSplit(map: ShardMap): KeyRange | undefined {
     next = { from, to: shard.to };
   }
   return next;
+}
+
+/** Whether the first group of a declared app may lack its initial state, which the new shards must get from it. */
+export function awaitsFirstState(view: ServiceView): boolean {
+  const leader = view.leader(view.map.first);
+  const hosts = leader === undefined ? Object.keys(view.map.hosts) : [hostOfReplica(leader.id)];
+  return leader?.log === undefined && hosts.some((id) => view.host(id)?.app !== undefined);
 }

@@ -5,6 +5,7 @@ import { ALL_KEYS } from '../keys/key-range.js';
 import { type Conditions, conditionsOf } from '../planner/conditions.js';
 import { planAhead, type PlannedChange } from '../planner/plan.js';
 import type { ServiceView } from '../survey/service-view.js';
+import { differenceOf } from '../survey/shard-shapes.js';
 import type { SplitBy } from '../survey/split-key.js';
 import { CallRates } from './call-rates.js';
 import { Durations } from './durations.js';
@@ -159,6 +160,8 @@ export class Scheduler {
           policy.splitRate || DEFAULT_POLICY.splitRate,
         );
       if (!this.#durations.hasHeld(`small ${to} ${group}`, isSmall, policy.mergeAfter)) continue;
+      // The move would be cancelled again and again, and keep both groups from migrating.
+      if (differenceOf(view, group, to) !== undefined) continue;
       const fits = groupOf(map, to)?.hosts.every((id) => (conditions.free.get(id) ?? Infinity) >= view.bytes(group));
       if (fits === true && isHealthy(conditions, group) && isHealthy(conditions, to) && busy.take(group, to))
         changes.push({ type: 'move', range, to });

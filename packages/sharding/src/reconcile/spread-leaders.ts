@@ -5,8 +5,9 @@ import { planLeaders, type PlannedLeader } from '../planner/plan.js';
 import type { ServiceView } from '../survey/service-view.js';
 
 /**
- * The transfers that balance leaders over the hosts. It skips groups whose members have priorities, and groups in a
- * membership change, which a transfer would abort.
+ * The transfers that balance leaders over the hosts. It skips groups whose members have priorities, groups in a
+ * membership change, which a transfer would abort, and groups whose members have different builds of a declared app,
+ * in which the best build leads.
  */
 export function leaderTransfers(view: ServiceView): PlannedLeader[] {
   const { map } = view;
@@ -19,8 +20,10 @@ export function leaderTransfers(view: ServiceView): PlannedLeader[] {
     const { members, committed } = leader.leadership.membership;
     const isChanging =
       !committed || group.wanted !== undefined || group.hosts.some((host) => !view.voters(id).includes(host));
+    const builds = new Set(view.liveVoters(id).map((host) => view.host(host)?.app?.id));
+    const hasOneBuild = builds.size <= 1 || id === map.directory;
     // A group that is left out of `groups` still counts for its leader's host, but is not moved.
-    if (!isChanging && members.every(({ priority }) => priority === 0))
+    if (!isChanging && hasOneBuild && members.every(({ priority }) => priority === 0))
       groups[id] = { ...group, hosts: view.liveVoters(id) };
   }
   return planLeaders({ ...map, groups }, leaders);

@@ -1,6 +1,7 @@
 import type { Clock, RaftHost } from '@lolraft/raft-core';
 import { BUILD_VERSIONS, waitFor } from '@lolraft/raft-core/internal';
 import { isRefusedBlank } from '@lolraft/raft-client/internal';
+import type { AppWithHooks } from '../backup/app-hooks.js';
 import type { ShardApp } from '../group/shard-app.js';
 import { type HostQuota, type HostReport, type ReplicaReport, replicaReport, type ReplicaProblem } from './reports.js';
 import type { ShardSizes } from './shard-sizes.js';
@@ -14,6 +15,7 @@ export interface ReportSources {
   readonly clock: Clock;
   /** Undefined for the directory. */
   readonly appOf: (group: string) => ShardApp | undefined;
+  readonly hooks: Pick<AppWithHooks, 'describeBuild' | 'describeLog'>;
   readonly sizes: ShardSizes;
   readonly quota: HostQuota | undefined;
   readonly problem: string | undefined;
@@ -23,7 +25,7 @@ export interface ReportSources {
 
 /** Builds the report from local state only, so that no group at rest is woken. */
 export async function hostReport(sources: ReportSources): Promise<HostReport> {
-  const { host, clock, appOf, sizes, quota, problem, mapId, isExcluded } = sources;
+  const { host, clock, appOf, hooks, sizes, quota, problem, mapId, isExcluded } = sources;
   const replicas: ReplicaReport[] = [];
   const replicaProblems: ReplicaProblem[] = [];
   const { problems: failedChecks = [] } = host.condition();
@@ -35,7 +37,8 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     const app = appOf(group.id);
     const bytes = app === undefined ? report.bytes : sizes.of(app, report.appliedIndex);
     const lastIndex = group.isBlank ? 0 : report.lastIndex;
-    replicas.push({ ...report, lastIndex, bytes, calls: app?.calls.count ?? 0, standing: app?.holdings.standing() });
+    const [standing, log] = [app?.holdings.standing(), hooks.describeLog?.(group.id)];
+    replicas.push({ ...report, lastIndex, bytes, calls: app?.calls.count ?? 0, standing, log });
     if (replicas.length % SLICE === 0) await waitFor(clock, 0);
   }
   const { id, storeId: store, address, diskFull: isDiskFull } = host;
@@ -45,6 +48,7 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
     store,
     address,
     versions: BUILD_VERSIONS,
+    app: hooks.describeBuild?.(),
     problem,
     mapId,
     isExcluded,

@@ -12,6 +12,30 @@ export interface HostQuota {
   readonly isFull?: boolean | undefined;
 }
 
+/** @internal What a host reports of the code of a declared app. */
+export interface AppBuild {
+  /** Equal on hosts with the same functions and migrations. */
+  readonly id: string;
+  /** The option `version` of the app. */
+  readonly version: number;
+  /** False for code that keeps a log of calls for good, as that of 0.4.0 does. */
+  readonly endsCalls: boolean;
+  /** The limits of a log of changes that the host has found exceeded, each with what to set. */
+  readonly obstacles: readonly string[];
+}
+
+/** @internal What a replica of a declared app reports of its state, once it has one. */
+export interface ShardLog {
+  /** Keys move only between groups with the same value, or to one without a state. */
+  readonly shape: string;
+  /** The option `version` of the app that the data has. */
+  readonly version: number;
+  /** Whether it has a log of calls from before 0.5.0. */
+  readonly hasCalls: boolean;
+  /** Whether it leads, and has applied the entries of earlier terms. */
+  readonly leads: boolean;
+}
+
 /** A host's report of its actual state. */
 export interface HostReport {
   readonly id: string;
@@ -21,6 +45,8 @@ export interface HostReport {
   readonly address: string;
   /** The cluster versions that its build supports. Builds before 0.5.0 do not report them. */
   readonly versions?: VersionRange | undefined;
+  /** @internal Only for a declared app. Builds before 0.5.0 do not report it. */
+  readonly app?: AppBuild | undefined;
   /** A readable reason why the host does not follow the map. */
   readonly problem?: string | undefined;
   /** The id of the map that it follows. */
@@ -74,6 +100,8 @@ export interface ReplicaReport {
   readonly calls: number;
   /** Undefined for the directory. */
   readonly standing?: MoveStatus | undefined;
+  /** @internal Builds before 0.5.0 do not report it. */
+  readonly log?: ShardLog | undefined;
   /** Set only on a leader. */
   readonly leadership?: GroupState | undefined;
 }

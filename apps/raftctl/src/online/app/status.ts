@@ -7,6 +7,7 @@ import {
 } from '@lolraft/app/internal';
 import { EXIT } from '@lolraft/cli';
 import { table } from '@lolraft/cli/internal';
+import { groupsText } from '@lolraft/raft-client/internal';
 import { durationText, printable } from '@lolraft/raft-core/internal';
 import type { Call } from '../../command.js';
 import type { RemoteApp } from './remote-app.js';
@@ -14,15 +15,18 @@ import type { RemoteApp } from './remote-app.js';
 /** The newest ones that the text names. The JSON has all. */
 const MAX_MIGRATIONS = 5;
 
+type Part = GroupReport & { readonly group: string };
+
 export async function status(app: RemoteApp, call: Call): Promise<number> {
-  const parts: GroupReport[] = [];
-  for (const group of await app.groups()) parts.push(await app.inGroup('Report', { group }));
+  const parts: Part[] = [];
+  for (const group of await app.groups()) parts.push({ group, ...(await app.inGroup('Report', { group })) });
   const report = combineReports(parts.map((part) => part.report));
   const tables = new Map<string, number>();
   for (const [name, rows] of parts.flatMap((part) => part.tables)) tables.set(name, (tables.get(name) ?? 0) + rows);
   const { description } = app;
   const { isSharded, ...rest } = description;
   const shardGroups = isSharded ? parts.length : undefined;
+  const partial = partialMigrations(parts);
   call.show(
     () => [
       table(summary(description, report, parts.length)),
@@ -40,11 +44,33 @@ export async function status(app: RemoteApp, call: Call): Promise<number> {
           durationText(lag),
         ]),
       ),
-      ...warnings(description, report).map((line) => `warning: ${printable(line)}`),
+      ...[...warnings(description, report), ...Object.entries(partial).map(partialText)].map(
+        (line) => `warning: ${printable(line)}`,
+      ),
     ],
-    () => ({ ...rest, shardGroups, ...report, tables: Object.fromEntries(tables) }),
+    () => ({
+      ...rest,
+      shardGroups,
+      ...report,
+      ...(isSharded && { partialMigrations: partial }),
+      tables: Object.fromEntries(tables),
+    }),
   );
   return EXIT.ok;
+}
+
+/** By migration that only some shards have: the groups that lack it. */
+function partialMigrations(parts: readonly Part[]): Record<string, string[]> {
+  const names = new Set(parts.flatMap(({ report }) => report.migrations ?? []));
+  const lacking = (name: string): string[] =>
+    parts.flatMap(({ group, report }) => (report.migrations?.includes(name) === true ? [] : group));
+  return Object.fromEntries(
+    [...names].map((name) => [name, lacking(name)] as const).filter(([, { length }]) => length > 0),
+  );
+}
+
+function partialText([name, groups]: readonly [string, string[]]): string {
+  return `the migration ${name} has not run in ${groupsText(groups)}: finish the deploy`;
 }
 
 function summary(app: AppDescription, report: AppReport, groups: number): string[][] {
@@ -69,7 +95,6 @@ function versionRows(report: AppReport): string[][] {
 function migrationRows({ migrations = [], members }: AppReport): string[][] {
   const earlier = migrations.length > MAX_MIGRATIONS ? [`${migrations.length - MAX_MIGRATIONS} earlier`] : [];
   return [
-    ['replicates', 'changes'],
     ['applied migrations', printable([...earlier, ...migrations.slice(-MAX_MIGRATIONS)].join(', ')) || 'none'],
     ['members that respond', Object.keys(members).sort().join(', ') || '-'],
   ];

@@ -1,0 +1,100 @@
+// Runs one named migration of a state in memory, and records its changes as `MigrationLine`s.
+import { types } from 'node:util';
+import { AppError } from '@lolraft/raft-core';
+import type { Stepwise } from '@lolraft/raft-core/internal';
+import type { MigrationContext } from '../declaration.js';
+import type { NamedMigration } from '../declared-migrations.js';
+import type { Version } from '../define-app.js';
+import { errorMessage, invalidValue, synchronous } from '../errors.js';
+import type { StateChanges } from '../state/changes.js';
+import type { Owners } from '../state/check-value.js';
+import { encodeRow } from '../state/row-codec.js';
+import { mapRows } from '../state/rows.js';
+import { cloneState, digestOf, storeChanges, type StoredState } from '../state/stored-state.js';
+import { Transaction } from '../state/transaction.js';
+import type { MigrationLine } from './migration-log.js';
+import { checkedRowFunction, checkFunctionResult, type FunctionRun, type Warn } from './migration-results.js';
+import { missingFields } from './plan.js';
+import { encodeState } from './state-codec.js';
+
+/** A copy of a state, and the lines that have changed it. */
+export class Recorder {
+  readonly lines: string[] = [];
+  state: StoredState;
+
+  constructor(state: StoredState) {
+    this.state = cloneState(state);
+  }
+
+  add(line: MigrationLine): void {
+    const text = JSON.stringify(line);
+    if (text !== '{}') this.lines.push(`${text}\n`);
+  }
+
+  /** The last line has all fields, so these leave them out. */
+  *store(steps: Iterable<StateChanges>): Stepwise<void> {
+    for (const changes of steps) {
+      this.add(encodeState(this.state, { ...changes, fields: undefined }));
+      this.state = storeChanges(this.state, changes);
+      yield;
+    }
+  }
+}
+
+/** Returns the warnings. @throws {AppError} `MIGRATION_FAILED` */
+export function* runMigration(
+  { name, change, rows = {} }: NamedMigration,
+  recorder: Recorder,
+  context: MigrationContext,
+  { app, manifest }: Version,
+): Stepwise<string[]> {
+  const warnings = new Set<string>();
+  const warn: Warn = (warning) => void warnings.add(warning);
+  try {
+    for (const [table, changeRow] of Object.entries(rows)) {
+      const tree = recorder.state.tables.get(table);
+      if (tree === undefined) throw invalidValue(`the state has no Table ${table}`);
+      const checked = checkedRowFunction(changeRow, table, tree, warn);
+      yield* recorder.store(mapRows('its function', table, tree, checked, encodeRow));
+    }
+    if (change !== undefined) {
+      const { result, ...rest } = yield* runFunction(name, (state) => change(state, context), recorder);
+      checkFunctionResult(result, { ...rest, initial: () => app.state() }, warn);
+    }
+    return [...warnings];
+  } catch (cause) {
+    // The development mode creates such fields by itself, so the migration may have worked there.
+    const missing = missingFields(manifest, undefined, recorder.state).join(', ');
+    const hint = missing && ` (new in state(), and missing until a migration creates it: ${missing})`;
+    const error = new AppError('MIGRATION_FAILED', `the migration ${name} has failed: ${errorMessage(cause)}${hint}`);
+    throw Object.assign(error, { cause });
+  }
+}
+
+function* runFunction(
+  name: string,
+  change: (state: unknown) => unknown,
+  recorder: Recorder,
+): Stepwise<Omit<FunctionRun, 'initial'> & { readonly result: unknown }> {
+  const oldNames = recorder.state.fields.names;
+  const oldDigest = digestOf(recorder.state);
+  const transaction = new Transaction(recorder.state, 'evaluate');
+  const { state } = transaction;
+  const owners: Owners = new Map();
+  try {
+    const returned = synchronous(change(state), 'the migration', name);
+    const result = types.isGeneratorObject(returned) ? yield* runGenerator(name, returned) : returned;
+    yield* recorder.store(transaction.changesInSteps(state, owners));
+    return { result, state, owners, oldNames, hasChanged: digestOf(recorder.state) !== oldDigest };
+  } finally {
+    transaction.end();
+  }
+}
+
+function* runGenerator(name: string, generator: Generator): Stepwise<unknown> {
+  for (;;) {
+    const step = synchronous(generator.next(), 'the migration', name);
+    if (step.done === true) return step.value as unknown;
+    yield;
+  }
+}
