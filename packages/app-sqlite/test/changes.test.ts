@@ -104,7 +104,8 @@ describe('the changes of a command in SQLite', function () {
     await using leader = await leaderOf(
       'CREATE TABLE t (id INTEGER PRIMARY KEY, v REFERENCES t DEFERRABLE INITIALLY DEFERRED)',
     );
-    const results = await leader.batch(add(0), ['later', { now: 'INSERT INTO t VALUES (1, 9)', then: '' }], add(9));
+    const entries = leader.evaluate(add(0), ['later', { now: 'INSERT INTO t VALUES (1, 9)', then: '' }], add(9));
+    const results = await leader.apply(entries);
     expect(results).to.deep.equal([[], 'SQLITE_CONSTRAINT', 'VERSION_PENDING']);
     expect(await leader.sql(ALL)).to.deep.equal([[0, 0]]);
     expect(leader.replica.machine.tasks.byId.size).to.equal(0);

@@ -3,11 +3,11 @@ import { readlink } from 'node:fs/promises';
 import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { connect, type DeclaredNode, defineApp, openStorage } from 'lolraft';
+import { connect, type DeclaredNode, openStorage } from 'lolraft';
 import { replay } from 'lolraft/testing';
 import { backUpDatabase } from '../src/index.js';
 import { Connection } from '../src/sql/binding.js';
-import { numbers, ROWS, type SqlApp, sqlApp } from './support/app.js';
+import { changesApp, numbers, ROWS, type SqlApp, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster, failure, raftctl, run } from './support/cluster.js';
 
@@ -86,12 +86,9 @@ describe('nodes with SQLite', function () {
     await raftctl('snapshot', 'save', backup, '--node', cluster.members['n1']!, '--endpoints', cluster.members['n1']!);
     await node.commands.sql(ADD);
     await cluster.stop('n1');
-    const [app, options] = [sqlApp(ROWS), { sqlite: BINDING }];
-    expect((await replay(app, cluster.path('n1'), options)).compared).to.be.above(0);
-    const changed = defineApp({ ...app, commands: { ...app.commands, later: () => undefined } });
-    expect(await failure(replay(changed, cluster.path('n1'), options))).to.include('another');
-    const v2 = defineApp({ ...app, version: 2, previous: app, migrate: (db) => db.exec('DELETE FROM t') });
-    expect((await replay(v2, backup, options)).migrated).to.equal(true);
+    const next = changesApp({ schema: ROWS, clear: 'DELETE FROM t' });
+    for (const source of [cluster.path('n1'), backup])
+      expect((await replay(next, source, { sqlite: BINDING })).migrated).to.equal(true);
 
     renameSync(cluster.path('n1'), cluster.path('lost'));
     await (await openStorage(cluster.path('n1'))).close();

@@ -2,7 +2,7 @@ import { cpSync, existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { hostApp, type HostedApp } from '@lolraft/app';
-import { asReleased, encode, encodeMessage, Replica, Workers } from '@lolraft/app/internal';
+import { encode, encodeMessage, versionOf } from '@lolraft/app/internal';
 import { durableStateConformance, type DurableStateFixture } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { ROWS, type SqlApp, sqlApp } from './support/app.js';
@@ -11,7 +11,8 @@ import { TestReplica } from './support/test-replica.js';
 
 const APP = sqlApp(ROWS);
 const OPTIONS = { sqlite: BINDING, log: (): void => undefined };
-const { manifest } = new Replica(APP, { ...OPTIONS, workers: new Workers(APP) }).machine.latest;
+/** The suite chooses the indexes, and only an entry of a log of calls fits at any index. */
+const { manifest } = versionOf(APP).previous;
 
 /** A power loss leaves the files as they were after the last sync. That does not test the calls of fsync. */
 function create(): DurableStateFixture {

@@ -5,7 +5,7 @@ import { Connection } from '../src/sql/binding.js';
 import { sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { failure } from './support/cluster.js';
-import { withFile } from './support/plain.js';
+import { damageRoot } from './support/plain.js';
 import { stored, TestReplica } from './support/test-replica.js';
 
 describe('a damaged FTS5 index', () => {
@@ -66,11 +66,7 @@ describe('a damaged index', () => {
       await test.batch(['exec', "INSERT INTO t VALUES (1); INSERT INTO f VALUES ('x')"]);
       await test.sql("INSERT INTO external (external) VALUES ('rebuild')");
       await test.replica.machine.engine?.close();
-      const file = path.join(test.folder, 'app.db');
-      const page = Number(
-        withFile(file, (db) => db.all("SELECT rootpage FROM sqlite_schema WHERE name = 'i'")).flat()[0],
-      );
-      writeFileSync(file, readFileSync(file).fill(0xff, (page - 1) * 4096, page * 4096));
+      damageRoot(path.join(test.folder, 'app.db'), 'i');
       await test.replica.app.durableState!.open(stored(new Uint8Array()));
       expect(await failure(test.sql(sql))).to.include('is damaged');
     });

@@ -2,9 +2,8 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { mock } from 'node:test';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { defineApp } from 'lolraft';
 import { DumpReader } from '../src/store/dump.js';
-import { numbers, ROWS, sqlApp } from './support/app.js';
+import { changesApp, numbers, ROWS } from './support/app.js';
 import { Cluster, failure, raftctl } from './support/cluster.js';
 
 /** More than one chunk of a backup's file. */
@@ -75,8 +74,7 @@ describe('a restore on SQLite', function () {
 
   it('leaves no database if it is refused after its trial', async () => {
     await using cluster = await Cluster.of(1);
-    const app = sqlApp(ROWS);
-    const next = defineApp({ ...app, version: 2, previous: app, migrate: (db) => db.exec('DELETE FROM t') });
+    const next = changesApp({ schema: ROWS, clear: 'DELETE FROM t' });
     const restore = { from: archive, migrate: false };
     expect(await failure(cluster.start('n1', { restore }, next))).to.include('--migrate');
     expect(databases(cluster.path('n1'))).to.deep.equal([]);

@@ -11,6 +11,7 @@ import { WorkerReads } from '../src/store/worker-reads.js';
 import { numbers, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster, failure } from './support/cluster.js';
+import { damageRoot } from './support/plain.js';
 import { stored, TestReplica } from './support/test-replica.js';
 
 const app = defineApp({
@@ -98,9 +99,7 @@ describe('statements in the worker thread', function () {
     await using test = new TestReplica(defineApp({ ...app, queries: { twice: (db, sql: string) => read(db, sql) } }));
     await test.sql('SELECT 1');
     await test.replica.machine.engine?.close();
-    const file = path.join(test.folder, 'app.db');
-    // The pages of the table and its index.
-    writeFileSync(file, readFileSync(file).fill(0xff, 4096, 3 * 4096));
+    for (const name of ['t', 'by_v']) damageRoot(path.join(test.folder, 'app.db'), name);
     await test.replica.app.durableState!.open(stored(new Uint8Array()));
     expect(() => twice(test, 'SELECT * FROM t')).to.throw('is damaged');
   });

@@ -22,7 +22,7 @@ import { checkStatement, isKeyPragma, type StatementInfo } from './statement-rul
 import { splitStatements, tokenize } from './tokens.js';
 import { bind, fromSql, toRow } from './values.js';
 import { toCell } from './cells.js';
-import type { Recording } from './recording.js';
+import type { Recording, RecordingSize } from './recording.js';
 
 /** A running command, query or migration. */
 export interface Call {
@@ -30,6 +30,8 @@ export interface Call {
   readonly environment: Environment;
   /** Set while the leader evaluates a command. */
   readonly recording: Recording | undefined;
+  /** Set for a command of a log of calls. */
+  readonly size?: RecordingSize | undefined;
   /** A failure of this node, or an `AppError` that has ended the transaction. It counts even if the app catches it. */
   failure?: Error;
   hasWritten?: boolean;
@@ -133,7 +135,8 @@ export class AppDatabase implements Database {
 
   transaction<P extends unknown[], R>(work: (...parameters: P) => R): (...parameters: P) => R {
     const control = (sql: string): void =>
-      this.#attempt(({ recording }) => {
+      this.#attempt(({ recording, size }) => {
+        size?.add(sql, []);
         const step = (): void => this.#current.#connection.run(sql);
         if (recording === undefined) step();
         else recording.run(sql, [], step);
@@ -261,6 +264,7 @@ export class AppDatabase implements Database {
         for (const name of indexedFunctions(text)) this.#current.#functions.indexed.add(name);
         this.#current.schemaChanged();
       }
+      if (kind !== 'read') call.size?.add(prepared.sql, values.map(toCell));
       if (kind !== 'read') call.hasWritten = true;
       else if (!isInWorker) call.hasRead = true;
       const connection = this.#current.#connection;

@@ -62,3 +62,17 @@ export class Recording {
     return step;
   }
 }
+
+/** The bytes that a `Recording` would take in an entry. It keeps no values, because a log of calls has no limit. */
+export class RecordingSize {
+  bytes = 0;
+  readonly #positions = new Map<string, number>();
+  #count = 0;
+
+  add(sql: string, values: readonly Cell[]): void {
+    const first = this.#positions.get(sql);
+    if (first === undefined) this.#positions.set(sql, this.#count);
+    this.#count++;
+    this.bytes += Buffer.byteLength(JSON.stringify([first ?? sql, values, 0] satisfies Step)) + 1;
+  }
+}

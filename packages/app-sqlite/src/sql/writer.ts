@@ -21,7 +21,7 @@ import { runDeclared } from './run-migrations.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { hasWord, quoteName } from './tokens.js';
 import { type TableFilter, TouchedTables } from './touched-tables.js';
-import { Recording } from './recording.js';
+import { Recording, RecordingSize } from './recording.js';
 import { type RecordedCommand, type RecordedMigrations, Replay, replayMigrations, type Step } from './replay.js';
 
 /** A savepoint takes an eighth of a simple command's time. Only this many entries after a failed write get one. */
@@ -135,7 +135,9 @@ export class Writer {
 
   /** @param mayRepeat whether the caller handles `SavepointNeeded`. */
   begin(app: DeclaredApp, mode: 'read' | 'write', environment: Environment, mayRepeat = false): StateTransaction {
-    return this.#begin(app, { mode, environment, recording: undefined }, mayRepeat);
+    const size = mode === 'write' ? new RecordingSize() : undefined;
+    const transaction = this.#begin(app, { mode, environment, recording: undefined, size }, mayRepeat);
+    return size === undefined ? transaction : Object.assign(transaction, { statementBytes: () => size.bytes });
   }
 
   /** Like `begin`, for a command whose writes `replay` repeats. */

@@ -360,6 +360,7 @@ export class SqliteEngine implements Engine {
     const startedAt = this.#slowCalls.begin();
     return {
       state: transaction.state,
+      statementBytes: transaction.statementBytes,
       commit: () => transaction.commit(),
       end: () => {
         try {

@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import { Connection } from '../../src/sql/binding.js';
 import { quoteName } from '../../src/sql/tokens.js';
 import { BINDING } from './binding.js';
@@ -32,6 +33,12 @@ export function withFile<T>(file: string, use: (connection: Connection) => T): T
 
 export function createFile(file: string, sql: string): void {
   withFile(file, (connection) => connection.exec(sql));
+}
+
+/** Overwrites the root page of a table or an index. */
+export function damageRoot(file: string, name: string): void {
+  const [page] = withFile(file, (db) => db.all('SELECT rootpage FROM sqlite_schema WHERE name = ?', name)).flat();
+  writeFileSync(file, readFileSync(file).fill(0xff, (Number(page) - 1) * 4096, Number(page) * 4096));
 }
 
 /** What `.schema` of the sqlite3 shell prints. */
