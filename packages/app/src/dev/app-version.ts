@@ -5,6 +5,7 @@
 //    code has its very version as `previous`. Other data was edited towards a later version, and must not get a
 //    migration twice, so the log says that none has run.
 // 3. `migrate` runs on a copy. Only the start that then stores the result deletes the original.
+import { randomUUID } from 'node:crypto';
 import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { AppError, InvalidArgumentError, StorageFailedError } from '@lolraft/raft-core';
@@ -14,6 +15,7 @@ import { errorMessage, invalidValue } from '../errors.js';
 import type { Machine } from '../host/machine.js';
 import { Replica } from '../host/replica.js';
 import { Workers } from '../host/workers.js';
+import { encodeMessage, type Entry } from '../machine/messages.js';
 import { writeSnapshot } from '../machine/snapshot.js';
 import { historyOf } from '../machine/versions.js';
 import { changedFields, type Manifest } from '../manifest.js';
@@ -57,11 +59,13 @@ async function migratedCopy(code: BuildVersion, from: Version, source: Source): 
   const { sqlite, log, scratch } = source;
   const target = code.previous.manifest;
   const folder = mkdtempSync(path.join(scratch, 'migrated-'));
-  const { machine, entries, app } = new Replica(code.app, { workers: new Workers(code.app), sqlite, log, folder });
+  const { machine, app } = new Replica(code.app, { workers: new Workers(code.app), sqlite, log, folder });
   try {
     await load(machine, from, source);
+    // Without a log time, the entries let no idempotency key expire.
+    const stamp = { now: Date.now(), seed: randomUUID() };
     const apply = (type: 'pause' | 'upgrade', index: number): unknown =>
-      app.apply([{ index, term: 1, time: 0, payload: entries.own({ type, target }) }]);
+      app.apply([{ index, term: 1, time: 0, payload: encodeMessage({ type, target, ...stamp } satisfies Entry) }]);
     await apply('pause', 2);
     tryMigration(machine);
     await apply('upgrade', 3);

@@ -10,6 +10,8 @@ import { failure } from '../support/failure.js';
 import { defineReleased } from '../support/released.js';
 import { Laptop } from './support.js';
 
+const KEY = { idempotencyKey: 'first' };
+
 const v1 = defineApp({
   name: 'box',
   state: () => ({ text: '', rows: new Table<string, number>() }),
@@ -35,20 +37,22 @@ describe('a development folder with a log of calls', function () {
   /** Leaves the folder as a release before 0.5.0 did: only the metadata of its lines differs. */
   async function leaveCalls(app: typeof v1): Promise<void> {
     const node = await laptop.start(app);
-    await node.commands.set('a');
+    await node.commands.set('a', KEY);
     await node.close();
     const file = path.join(laptop.folder, 'run-1/state/main/state.jsonl');
     const { manifest } = versionOf(app).previous;
     const lines = readFileSync(file, 'utf8').trimEnd().split('\n');
     const old = lines.map((text) => {
       const { meta, declared: _, ...rest } = JSON.parse(text) as { meta: Record<string, unknown>; declared?: unknown };
-      return `${JSON.stringify({ ...rest, meta: { manifest, now: meta['now'], sequence: meta['sequence'] } })}\n`;
+      return `${JSON.stringify({ ...rest, meta: { manifest, now: meta['now'], sequence: meta['sequence'], keyClock: meta['keyClock'] } })}\n`;
     });
     writeFileSync(file, old.join(''));
   }
 
   async function contents(app: DeclaredApp, options?: { readonly restore: string }): Promise<string> {
     const node = await laptop.start(app as typeof v1, options);
+    // The key is known, so this changes nothing.
+    await node.commands.set('a', KEY);
     const all = await node.queries.all();
     expect((await node.status()).timers).to.equal(1);
     return all;
@@ -123,7 +127,7 @@ describe('a development folder with a log of calls', function () {
         app: defineReleased({ ...v1 }),
         log: () => undefined,
       });
-      await old.commands.set('a');
+      await old.commands.set('a', KEY);
       await old.raft.takeSnapshot();
       const pieces: Uint8Array[] = [];
       for await (const { bytes } of old.raft.readSnapshot(new AbortController().signal))
