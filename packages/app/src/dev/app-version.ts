@@ -10,12 +10,11 @@ import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { AppError, InvalidArgumentError, StorageFailedError } from '@lolraft/raft-core';
 import { invariant } from '@lolraft/raft-core/internal';
-import type { BuildVersion, Version } from '../define-app.js';
+import type { BuildVersion, Version } from '../version.js';
 import { errorMessage, invalidValue } from '../errors.js';
-import type { Machine } from '../host/machine.js';
-import { Replica } from '../host/replica.js';
-import { Workers } from '../host/workers.js';
+import { Machine } from '../host/machine.js';
 import { encodeMessage, type Entry } from '../machine/messages.js';
+import { Runner } from '../machine/runner.js';
 import { writeSnapshot } from '../machine/snapshot.js';
 import { historyOf } from '../machine/versions.js';
 import { changedFields, type Manifest } from '../manifest.js';
@@ -59,13 +58,17 @@ async function migratedCopy(code: BuildVersion, from: Version, source: Source): 
   const { sqlite, log, scratch } = source;
   const target = code.previous.manifest;
   const folder = mkdtempSync(path.join(scratch, 'migrated-'));
-  const { machine, app } = new Replica(code.app, { workers: new Workers(code.app), sqlite, log, folder });
+  // A cluster refuses named migrations while it logs calls. Here they run right afterwards, and no command in between.
+  const rulesOfCalls = ({ version }: Manifest): Version => (version === target.version ? code.previous : from);
+  const machine = new Machine({ ...code, rulesOfCalls }, new Runner(log), { sqlite, log, folder });
   try {
     await load(machine, from, source);
     // Without a log time, the entries let no idempotency key expire.
     const stamp = { now: Date.now(), seed: randomUUID() };
-    const apply = (type: 'pause' | 'upgrade', index: number): unknown =>
-      app.apply([{ index, term: 1, time: 0, payload: encodeMessage({ type, target, ...stamp } satisfies Entry) }]);
+    const apply = (type: 'pause' | 'upgrade', index: number): unknown => {
+      const command = { index, term: 1, time: 0, payload: encodeMessage({ type, target, ...stamp } satisfies Entry) };
+      return machine.engine === undefined ? machine.apply(command) : machine.engine.apply([command]);
+    };
     await apply('pause', 2);
     tryMigration(machine);
     await apply('upgrade', 3);

@@ -4,7 +4,7 @@ import type { NamedMigration } from '../declared-migrations.js';
 import { storeTasks } from '../changes/entry.js';
 import { migrated } from '../changes/migration-log.js';
 import { recordMigrations } from '../changes/record-migrations.js';
-import type { Version } from '../define-app.js';
+import type { Version } from '../version.js';
 import type { Contents } from '../machine/snapshot.js';
 import type { MigrationRecord } from '../state/database.js';
 import { withChecksum } from '../changes/plan.js';

@@ -3,7 +3,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { interopDefault } from '@lolraft/raft-core/client/internal';
 import diff from 'sorted-btree/extended/diffAgainst.js';
-import type { Version } from '../define-app.js';
+import type { Version } from '../version.js';
 import type { Machine } from '../host/machine.js';
 import type { Contents, Meta } from '../machine/snapshot.js';
 import { type TaskRecord, Tasks } from '../machine/tasks.js';

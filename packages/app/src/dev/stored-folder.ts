@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { migrationsText } from '../changes/plan.js';
-import type { Version } from '../define-app.js';
+import type { Version } from '../version.js';
 import { invalidValue } from '../errors.js';
 import type { DatabaseDeclaration, StoredCopy } from '../machine/engine.js';
 import { withOwnNames } from '../renames.js';

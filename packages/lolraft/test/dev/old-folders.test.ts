@@ -134,9 +134,9 @@ describe('a development folder with a log of calls', function () {
         pieces.push(Buffer.from(bytes));
       writeFileSync(restore, Buffer.concat(pieces));
     }
+    const node = await laptop.start(v2, { restore });
+    await until(async () => (await node.status()).migrations !== undefined, 'the node logs changes');
     const app = defineApp({ ...second, migrations: { mark: append('!') } });
-    const node = await laptop.start(app, { restore });
-    await until(async () => (await node.queries.all()) === 'a2!,1', 'both migrations have run');
     expect(await contents(app, { restore })).to.equal('a2!,1');
   });
 
