@@ -7,7 +7,6 @@ import { asReleased } from '../../src/define-app.js';
 import { droppedBySchema, missingPaths } from '../../src/dropped-fields.js';
 import { AppError, defineApp, Table } from '../../src/index.js';
 import { TestLog, thrown } from '../support/log.js';
-import { TestLeader } from './support.js';
 import { sendFragments } from '../../src/changes/migrate.js';
 
 const app = defineApp({
@@ -32,7 +31,7 @@ const app = defineApp({
 
 describe('an entry with changes', () => {
   it('needs no code, and gives each node the results of the leader', async () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     for (const key of 'abc') leader.call('add', key);
     const other = defineApp({ ...app, commands: { other: () => 0 } });
     expect(leader.replay(other).responses).to.deep.equal(leader.responses);
@@ -43,7 +42,7 @@ describe('an entry with changes', () => {
   });
 
   it('has rows that get the encoding of older builds at a stored return to calls', async () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     leader.call('add', 'a');
     expect(String(await leader.snapshot())).to.include('"@[');
     const node = await leader.restore(app);
@@ -56,7 +55,7 @@ describe('an entry with changes', () => {
 
   it('returns to calls with a row that exceeds the limit in their encoding', async () => {
     const row = { at: new Date(), html: '<'.repeat(800_000) };
-    const leader = TestLeader.start(defineApp({ ...app, commands: { put: ({ rows }) => void rows.set('a', row) } }));
+    const leader = new TestLog(defineApp({ ...app, commands: { put: ({ rows }) => void rows.set('a', row) } })).begin();
     leader.call('put');
     const node = await leader.restore(app);
     node.operate({ type: 'logCalls', target: node.machine.code.previous.manifest });
@@ -64,7 +63,7 @@ describe('an entry with changes', () => {
   });
 
   it('is seen by later commands at once, and by all else only when it is applied', async () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     const before = await leader.snapshot();
     const entries = ['a', 'b'].map((key) => leader.evaluate(leader.prepare('add', key)));
     expect(leader.query('keys')).to.deep.equal([]);
@@ -73,7 +72,7 @@ describe('an entry with changes', () => {
   });
 
   it('is stale after a skipped one, also with an error, and the next command runs on the committed state', () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     const [, ...later] = ['a', 'a', 'b'].map((key) => leader.evaluate(leader.prepare('add', key)));
     for (const entry of later) expect(thrown(() => leader.commit(entry)).appCode).to.equal('VERSION_PENDING');
     expect(leader.call('add', 'a')).to.equal(1);
@@ -81,14 +80,14 @@ describe('an entry with changes', () => {
   });
 
   it('leaves nothing behind if it is not appended', () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     leader.evaluate(leader.prepare('add', 'a'));
     leader.evaluator.endBatch(--leader.lastIndex);
     expect(leader.call('add', 'b')).to.equal(1);
   });
 
   it('fails its call beyond the limit, and changes nothing', () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     leader.maxBytes = 100_000;
     expect(thrown(() => leader.call('fill', 50_000)).appCode).to.equal('CHANGES_TOO_LARGE');
     expect([leader.call('scan'), leader.machine.tasks.byId.size]).to.deep.equal([0, 0]);
@@ -97,7 +96,7 @@ describe('an entry with changes', () => {
   });
 
   it('lists a bounded number of expired keys, and refuses no key for the rest', () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     const call = (id: number, maxBytes: number) =>
       leader.operate({
         type: 'command',
@@ -111,7 +110,7 @@ describe('an entry with changes', () => {
   });
 
   it('has no row that was only read, and only the changed part of a large field', () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     leader.call('fill', 10_000);
     leader.call('push', 'x'.repeat(10_000));
     leader.call('scan');
@@ -130,13 +129,13 @@ describe('an entry with changes', () => {
       (each) => Object.assign(each.a, { more: undefined }),
       (each) => Reflect.deleteProperty(each, 'zero') && (each.zero = 0),
     ];
-    const leader = TestLeader.start(
+    const leader = new TestLog(
       defineApp({
         name: 'edits',
         state: () => ({ rows: new Table(edits.map((_, key) => [key, row()])) }),
         commands: { edit: ({ rows }, key: number) => void edits[key]!(rows.get(key)!) },
       }),
-    );
+    ).begin();
     for (const key of edits.keys()) {
       leader.call('edit', key);
       expect(Buffer.from(leader.entries.at(-1)!.payload).toString(), String(key)).to.include('"tables"');
@@ -157,7 +156,7 @@ describe('an entry with changes', () => {
       const random = defineApp(parts);
       const [model, leader, follower] = [
         new TestLog(asReleased(random)),
-        TestLeader.start(random),
+        new TestLog(random).begin(),
         new TestLog(random),
       ];
       for (let seed = 1; seed <= 600; seed++) {
@@ -196,7 +195,7 @@ describe('the fragments of a migration', () => {
   const lines = ['{"tables":[["rows",[["m"', ',"1"]]]]}\n'];
 
   it('show nothing before the last entry, and are in a snapshot', async () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     const last = leader.stage(lines);
     const follower = await leader.restore(app);
     expect(follower.query('keys')).to.deep.equal([]);
@@ -214,7 +213,7 @@ describe('the fragments of a migration', () => {
       await waitFor(clock, freeAt - clock.now() + roundTrip);
       return new Uint8Array();
     };
-    const { machine, entries } = TestLeader.start(app).replica;
+    const { machine, entries } = new TestLog(app).begin().replica;
     const leader = { machine, entries, host: { clock, write }, signal: new AbortController().signal };
     expect(await sendFragments(leader, '', Array<string>(100).fill(''))).to.equal(100);
     expect(longest).to.be.below(1_500);
@@ -222,7 +221,7 @@ describe('the fragments of a migration', () => {
   });
 
   it('are discarded by a command, and belong to one attempt', () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     const last = leader.stage(lines);
     leader.call('push', '');
     expect(leader.machine.tasks.byId.size).to.equal(0);

@@ -7,7 +7,6 @@ import { memoryLimitOf, memoryProblem, memoryUsedBy } from '../../src/machine/me
 import { combineReports } from '../../src/status.js';
 import { AppCluster, MINUTE } from '../support/cluster.js';
 import { TestLog, thrown } from '../support/log.js';
-import { TestLeader } from './support.js';
 
 const MIB = 2 ** 20;
 const HEAP = MIB;
@@ -100,7 +99,7 @@ describe('a state at its memory limit', () => {
   });
 
   it('counts the entries in flight', () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     Object.defineProperty(leader.machine, 'memoryLimit', { value: LIMIT });
     const [first, second] = ['a', 'b'].map((key) => leader.evaluate(leader.prepare('put', [key, LIMIT])));
     leader.commit(first!);
@@ -110,7 +109,7 @@ describe('a state at its memory limit', () => {
 
 describe('the memory of an app', () => {
   it('depends only on the present state', async () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     for (const input of [
       ['a', 900],
       ['€', 10],

@@ -3,8 +3,7 @@ import { expect } from 'chai';
 import { recordMigrations } from '../../src/changes/record-migrations.js';
 import { versionOf } from '../../src/define-app.js';
 import { defineApp, type Migration, Table } from '../../src/index.js';
-import { thrown } from '../support/log.js';
-import { TestLeader } from './support.js';
+import { TestLog, thrown } from '../support/log.js';
 
 const newRow = () => ({ name: 'anna', at: new Date(NaN), tags: ['b', 'a'], inner: { x: 0 }, byId: new Map([[1, {}]]) });
 const declared = () => ({
@@ -23,7 +22,7 @@ type Row = Loose<ReturnType<typeof newRow>>;
 /** The build has dropped the field `legacy`. Returns the warnings. */
 function migrate(migration: Migration<never>, old: () => object = stored, state: () => object = declared): string[] {
   const parts = { name: 'shop', commands: { nothing: () => undefined } } as const;
-  const { machine } = TestLeader.start(defineApp({ ...parts, state: old }));
+  const { machine } = new TestLog(defineApp({ ...parts, state: old })).begin();
   const code = versionOf(defineApp({ ...parts, state, migrations: { migration: migration as () => void } }));
   const all: string[] = [];
   const observe = () => (_: unknown, warnings: readonly string[]) => void all.push(...warnings);

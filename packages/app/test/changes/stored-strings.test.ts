@@ -2,7 +2,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { expect } from 'chai';
 import { type Context, defineApp, effect, type Key, Table } from '../../src/index.js';
-import { TestLeader } from './support.js';
+import { TestLog } from '../support/log.js';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -30,7 +30,7 @@ function usedHeap(): number {
 describe('a substring keeps its source not alive', () => {
   for (const [name, use] of Object.entries(USES))
     it(`as ${name}`, () => {
-      const leader = TestLeader.start(
+      const leader = new TestLog(
         defineApp({
           name: 'inbox',
           state: () => ({ ...state(), count: 0 }),
@@ -43,7 +43,7 @@ describe('a substring keeps its source not alive', () => {
             },
           },
         }),
-      );
+      ).begin();
       const before = usedHeap();
       // The second half replaces what the first has stored.
       for (let position = 0; position < 2 * CALLS; position++) leader.call('receive', position);
