@@ -1,3 +1,4 @@
+import { versionOf } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { drizzle } from 'drizzle-orm/better-sqlite3';
 import { defineApp } from 'lolraft';
@@ -21,7 +22,6 @@ function folderOf(files: Files): Migrations {
 /** It is exported, so the build also shows that a program can emit its declaration. */
 export const notes = defineApp({
   name: 'notes',
-  replicate: 'changes',
   state: sqlite({ table: TABLE }, (client) => ({ all: (sql: string) => drizzle({ client }).all(sql) })),
   commands: { all: (db) => db.all('SELECT * FROM t') },
 });
@@ -96,9 +96,8 @@ for (const [form, stateOf] of [
       const merged = appOf({ a, b, c, d, e });
       expect(() => defineApp({ ...merged, version: 2, previous })).to.throw('the migration b comes before c');
       expect(defineApp({ ...appOf({ a, c, e, b, d }), version: 2, previous }).version).to.equal(2);
-      await using deployed = new TestReplica(previous);
       await using next = new TestReplica(merged);
-      expect(() => next.replica.machine.calls.initialize(deployed.replica.machine.latest.manifest)).to.throw(
+      expect(() => next.replica.machine.calls.initialize(versionOf(previous).previous.manifest)).to.throw(
         'deployed without the migration b, d.',
       );
     });
@@ -111,7 +110,7 @@ describe('the declaration of SQLite', () => {
     expect(() => sqlite({ first: TABLE, 2: '' })).to.throw('lists the migration 2 first');
     expect(() => defineApp({ ...notes, migrations: { a: () => undefined } })).to.throw('its migrations are SQL');
     const previous = defineApp({ name: 'notes', state: () => ({}), commands: { add: () => 1 } });
-    expect(() => defineApp({ ...notes, previous })).to.throw('must have the state of previous');
+    expect(() => defineApp({ ...notes, replicate: 'changes', previous })).to.throw('must have the state of previous');
   });
 
   it('explains the comment that drizzle-kit pull writes', () => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { decodeResult, encode, encodeMessage } from '@lolraft/app/internal';
+import { decodeResult, encode, encodeMessage, versionOf } from '@lolraft/app/internal';
 import type { RaftError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { connect, defineApp } from 'lolraft';
@@ -11,6 +11,7 @@ import { WorkerReads } from '../src/store/worker-reads.js';
 import { numbers, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster, failure } from './support/cluster.js';
+import { damageRoot } from './support/plain.js';
 import { stored, TestReplica } from './support/test-replica.js';
 
 const app = defineApp({
@@ -98,9 +99,7 @@ describe('statements in the worker thread', function () {
     await using test = new TestReplica(defineApp({ ...app, queries: { twice: (db, sql: string) => read(db, sql) } }));
     await test.sql('SELECT 1');
     await test.replica.machine.engine?.close();
-    const file = path.join(test.folder, 'app.db');
-    // The pages of the table and its index.
-    writeFileSync(file, readFileSync(file).fill(0xff, 4096, 3 * 4096));
+    for (const name of ['t', 'by_v']) damageRoot(path.join(test.folder, 'app.db'), name);
     await test.replica.app.durableState!.open(stored(new Uint8Array()));
     expect(() => twice(test, 'SELECT * FROM t')).to.throw('is damaged');
   });
@@ -148,10 +147,9 @@ describe('statements in the worker thread', function () {
   });
 
   it('fail with a retryable error after a migration, and not after its trial', async () => {
-    await using old = new TestReplica(app);
     await using test = new TestReplica(defineApp({ ...app, version: 2, previous: app, migrate: () => undefined }));
     const { machine } = test.replica;
-    machine.calls.initialize(old.replica.machine.latest.manifest);
+    machine.calls.initialize(versionOf(app).previous.manifest);
     const beforeTrial = twice(test, 'SELECT 1');
     machine.calls.tryMigration(machine.latest);
     expect(await beforeTrial).to.deep.equal([[1]]);

@@ -1,12 +1,12 @@
 import { rejects } from 'node:assert/strict';
 import { expect } from 'chai';
+import { asReleased } from '../../src/define-app.js';
 import { oldSpaceBytes } from '../../src/guard/heap-size.js';
 import { AppError, defineApp, Table } from '../../src/index.js';
 import { memoryLimitOf, memoryProblem, memoryUsedBy } from '../../src/machine/memory.js';
 import { combineReports } from '../../src/status.js';
 import { AppCluster, MINUTE } from '../support/cluster.js';
 import { TestLog, thrown } from '../support/log.js';
-import { TestLeader } from './support.js';
 
 const MIB = 2 ** 20;
 const HEAP = MIB;
@@ -15,7 +15,6 @@ const FULL = { appCode: 'MEMORY_FULL', outcome: 'not_applied' };
 
 const app = defineApp({
   name: 'rows',
-  replicate: 'changes',
   state: () => ({ rows: new Table<string, string>(), note: '', count: 9 }),
   effects: { mail: { '~standard': { version: 1, vendor: 'test', validate: (value: unknown) => ({ value }) } } },
   commands: {
@@ -100,7 +99,7 @@ describe('a state at its memory limit', () => {
   });
 
   it('counts the entries in flight', () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     Object.defineProperty(leader.machine, 'memoryLimit', { value: LIMIT });
     const [first, second] = ['a', 'b'].map((key) => leader.evaluate(leader.prepare('put', [key, LIMIT])));
     leader.commit(first!);
@@ -110,7 +109,7 @@ describe('a state at its memory limit', () => {
 
 describe('the memory of an app', () => {
   it('depends only on the present state', async () => {
-    const leader = TestLeader.start(app);
+    const leader = new TestLog(app).begin();
     for (const input of [
       ['a', 900],
       ['€', 10],
@@ -127,7 +126,7 @@ describe('the memory of an app', () => {
   });
 
   it('is summed over the shards of a host, and only warns in a log of calls', () => {
-    const log = new TestLog(defineApp({ name: 'rows', state: app.state, commands: { put: app.commands.put } }));
+    const log = new TestLog(asReleased(app));
     Object.defineProperty(log.machine, 'memoryLimit', { value: 0 });
     log.call('put', ['a', 100_000]);
     const memory = combineReports([log.replica.report(), log.replica.report()]).memory!;
