@@ -163,13 +163,15 @@ function describe({ limit, name, value }: Finding, present: number): string {
   if (limit === 'size') {
     const needed = Math.min(Math.ceil((1.25 * value + RESERVED_BYTES) / MIB) * MIB, MAX_ENTRY_BYTES);
     const setting = maxChangesBytes(needed) < value ? '' : `set limits: { maxEntryBytes: ${needed} } on all nodes, or `;
-    return `the command ${name} has changed ${sizeText(value)}, and the limit will be ${sizeText(present)}: ${setting}split it`;
+    const finding = `the command ${name} has changed ${sizeText(value)}`;
+    return `${finding}, and the limit will be ${sizeText(present)}: ${setting}split it`;
   }
   const needed = Math.ceil((1.5 * value) / 100) * 100;
+  const kind = limit === 'command' ? 'command' : 'query';
   const election =
     limit === 'command' && needed > MAX_SAFE_COMMAND ? ', with consensus.electionTimeoutMin well above that' : '';
   return (
-    `the ${limit === 'command' ? 'command' : 'query'} ${name} has taken ${value} ms, and the limit will be ${present} ms: ` +
+    `the ${kind} ${name} has taken ${value} ms, and the limit will be ${present} ms: ` +
     `set timeLimits: { ${limit}: ${needed} } in defineApp${election}, or make it faster`
   );
 }

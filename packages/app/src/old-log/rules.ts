@@ -36,7 +36,8 @@ export function rulesOfCalls(
   const lacking = missingFrom([...rules.manifest.commands, ...unused], inForce.commands);
   if (lacking.length > 0)
     throw wrongCode(
-      `version ${version} of ${name} has the commands ${lacking.join(', ')}, and this code lacks them. ${UNCHANGED_FIRST}`,
+      `version ${version} of ${name} has the commands ${lacking.join(', ')}, and this code lacks them. ` +
+        UNCHANGED_FIRST,
     );
   const changed = changedFields(inForce, rules.manifest);
   if (changed.length > 0) {

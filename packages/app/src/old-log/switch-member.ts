@@ -56,7 +56,7 @@ export class SwitchMember {
     return mode !== 'changes' && code.keepsCalls !== true;
   }
 
-  /** The limits of a log of changes that this node has found exceeded. On shards, all groups of a host have the same. */
+  /** The limits of a log of changes that this node has found exceeded, on shards in any of its groups. */
   obstacles(): string[] {
     return this.#isPending ? this.#limits.obstacles() : [];
   }

@@ -121,7 +121,7 @@ export class SwitchBackup {
   #warn(err: unknown): void {
     this.#log.warn(
       { err },
-      'this node has not backed up the end of the log of calls: points up to the next backup need the code that wrote it',
+      'this node has not backed up the end of the log of calls: points up to the next backup need the old code',
     );
   }
 }

@@ -1,16 +1,11 @@
 import type { LogSwitch } from '../../ports/log-switch.js';
 import { noSnapshots } from '../calls/call-errors.js';
-import type { Comparison } from '../comparison/comparison.js';
-import { type ComparisonDeps, intervalOf } from '../comparison/deps.js';
+import { intervalOf } from '../comparison/deps.js';
+import { type KeepDeps, keepState } from '../group/keep-state.js';
 import type { GroupSnapshots } from '../snapshots/group-snapshots.js';
 
-export interface LogSwitchDeps extends ComparisonDeps {
-  readonly comparison: Comparison;
-  keepOwnState(): void;
-}
-
 /** The part of a `LogSwitch` that needs no peer. */
-export function localLogSwitch(deps: LogSwitchDeps): Omit<LogSwitch, 'onRequest' | 'requestAll'> {
+export function localLogSwitch(deps: KeepDeps): Omit<LogSwitch, 'onRequest' | 'requestAll'> {
   const { comparison } = deps;
   /** A replica that has stopped applies no further entry. */
   const reachable = (index: number): number =>
@@ -27,7 +22,7 @@ export function localLogSwitch(deps: LogSwitchDeps): Omit<LogSwitch, 'onRequest'
       comparison.writer.skipInterval();
       deps.wake();
     },
-    keepOwnState: () => deps.keepOwnState(),
+    keepOwnState: () => void keepState(deps, deps.consensus.state.identity.node),
     checkpoint: async () => snapshotsOf(deps).checkpoint(),
     hasBackup: (from) => (deps.snapshots?.rollbackIndex ?? -1) >= reachable(from),
     saveBackup: async (options) => snapshotsOf(deps).saveRollbackBackup({ ...options, from: reachable(options.from) }),
@@ -35,12 +30,12 @@ export function localLogSwitch(deps: LogSwitchDeps): Omit<LogSwitch, 'onRequest'
   };
 }
 
-function snapshotsOf({ snapshots }: LogSwitchDeps): GroupSnapshots {
+function snapshotsOf({ snapshots }: KeepDeps): GroupSnapshots {
   if (snapshots === undefined) throw noSnapshots();
   return snapshots;
 }
 
-async function dropLog(deps: LogSwitchDeps, index: number): Promise<boolean> {
+async function dropLog(deps: KeepDeps, index: number): Promise<boolean> {
   const { applier, group, host } = deps;
   const { state } = deps.consensus;
   // A member that got an earlier export would need the entries after it.

@@ -11,9 +11,15 @@ import { hostOfReplica } from '../../model/replica-ids.js';
 import { errorWithReason } from '../../model/reason.js';
 import { noSnapshots, notApplied } from '../calls/call-errors.js';
 import { hashText } from '../comparison/check-entry.js';
-import { intervalOf } from '../comparison/deps.js';
+import type { Comparison } from '../comparison/comparison.js';
+import { type ComparisonDeps, intervalOf } from '../comparison/deps.js';
 import type { TransferredLeadership } from './administration.js';
-import type { GroupDriver } from './group-driver.js';
+
+/** The dependencies that a group provides to this file. */
+export interface KeepDeps extends ComparisonDeps {
+  readonly comparison: Comparison;
+  readonly writes: { stateMayBeRejectedAt(index: number): void };
+}
 
 const LEAVING: readonly ConfigurationChange['type'][] = ['remove', 'replace', 'demote'];
 
@@ -22,7 +28,7 @@ const LEAVING: readonly ConfigurationChange['type'][] = ['remove', 'replace', 'd
  * that too. The others stop at the entry, so leadership goes to `target`.
  * @throws {RaftError}
  */
-export function keepState(driver: GroupDriver, target: NodeId | undefined): TransferredLeadership {
+export function keepState(driver: KeepDeps, target: NodeId | undefined): TransferredLeadership {
   const { app, comparison, consensus, failure, host, snapshots } = driver;
   const { configuration, identity, leadership, leaderElsewhere, term } = consensus.state;
   if (failure !== undefined) throw notApplied(failure);
@@ -41,7 +47,7 @@ export function keepState(driver: GroupDriver, target: NodeId | undefined): Tran
 }
 
 /** If at most the leader serves, a member that leaves may take the only state with the clients' results along. */
-export function refuseRemoval(driver: GroupDriver, changes: readonly ConfigurationChange[]): RaftError | undefined {
+export function refuseRemoval(driver: KeepDeps, changes: readonly ConfigurationChange[]): RaftError | undefined {
   const { divergence } = driver.comparison;
   const { configuration, identity, leadership } = driver.consensus.state;
   // A voter that avoids leading for another reason counts as without a state, which only refuses more.
