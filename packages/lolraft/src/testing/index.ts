@@ -14,4 +14,4 @@ export { replay, type ReplayOptions, type ReplayResult } from './replay.js';
 export type { MigrationReport } from '@lolraft/app/internal';
 
 // Errors.
-export { AppTestError, type ReplayDifference } from './errors.js';
+export { AppTestError } from './errors.js';

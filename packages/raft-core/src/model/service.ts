@@ -552,8 +552,6 @@ export interface NodeStatus {
   readonly settings: readonly ChangedSetting[];
   /** Absent unless the replica on this node differs from others, or from its own log. */
   readonly divergence?: DivergenceStatus;
-  /** Only for a declared app whose code has previous versions. */
-  readonly appVersions?: AppVersions;
   /** The failed checks of the host option `problems`, if any. Only in the response to a status request. */
   readonly problems?: readonly FailedCheck[];
   /** The host's clock, in milliseconds since 1970. Only in the response to a status request, and not before 0.3. */
@@ -562,7 +560,7 @@ export interface NodeStatus {
   readonly backup?: BackupStatus;
   /** Whether the node passes `/readyz`. Only in the response to a status request, without shards, and from 0.4. */
   readonly ready?: boolean;
-  /** Only in the response to a status request, if the node's app replicates changes, and not before 0.4. */
+  /** Only in the response to a status request, if the node's app is declared and logs changes, and not before 0.4. */
   readonly lastMigration?: LastMigration;
 }
 
@@ -594,13 +592,6 @@ export interface FailedCheck {
 export interface BackupStatus {
   /** Milliseconds since the latest moment whose state can be restored. Only the node that writes the archive knows. */
   readonly age?: number;
-}
-
-export interface AppVersions {
-  /** The version whose code applies new commands. */
-  readonly inForce: number;
-  /** The oldest version that this node's snapshot and log may need. */
-  readonly oldestNeeded: number;
 }
 
 /** How a replica differs from others, or from its own log. */

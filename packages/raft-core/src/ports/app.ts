@@ -1,6 +1,5 @@
 import type { AccessRole } from '../model/access.js';
 import type { EntryBatch } from '../model/entry-batch.js';
-import type { AppVersions } from '../model/service.js';
 import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } from './app-data.js';
 import type { AppHost } from './app-host.js';
 import type { DurableState } from './durable-state.js';
@@ -208,9 +207,6 @@ export interface RaftApp {
 
   /** Describes the code that this node runs, in at most 64 KiB: see `AppHost.describeMembers`. */
   describeCode?(): Uint8Array;
-
-  /** @internal See `NodeStatus.appVersions`. Must not throw. */
-  versionsInUse?(): AppVersions | undefined;
 
   /** @internal Called at the leader before an erasure: deletes expired data that later commands would delete. */
   prepareErasure?(signal: AbortSignal): Promise<void>;

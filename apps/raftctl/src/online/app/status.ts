@@ -110,6 +110,8 @@ function warnings({ replicate }: AppDescription, report: AppReport): string[] {
   const wrong = Object.entries(wrongClocks).map(([id, ahead]) => wrongClockText(id, ahead));
   return [
     ...(upgradeError === undefined ? [] : [`${failure}: ${upgradeError}`]),
+    ...(report.switchWaitsFor?.length === 0 ? ['the log of calls from before 0.5.0 has not ended yet'] : []),
+    ...(report.switchWaitsFor ?? []).map((reason) => `the log of calls from before 0.5.0 waits for ${reason}`),
     ...Object.entries(report.lackedMigrations ?? {}).map(
       ([id, count]) => `the build of ${id} lacks ${count} of the applied migrations`,
     ),

@@ -72,7 +72,6 @@ export const TYPED_APP_RULES = {
   attachToHost: 'unsupported',
   prepareHandover: 'unsupported',
   describeCode: 'unsupported',
-  versionsInUse: 'unsupported',
   prepareErasure: 'unsupported',
   servicesToMount: 'unsupported',
 } as const satisfies WrapRules<TypedApp<unknown, unknown>>;

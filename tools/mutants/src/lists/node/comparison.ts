@@ -170,8 +170,8 @@ export const COMPARISON: readonly Mutant[] = [
     'a-replay-replaces-the-saved-state',
     RULE,
     'node/snapshots/diverged-state',
-    '>= applier.applied',
-    '> applier.applied',
+    'owner, applier.applied)',
+    'owner, applier.applied + 1)',
   ),
   core(
     'a-snapshot-replaces-an-unsaved-state',
