@@ -39,7 +39,5 @@ export type { Outcome } from '@lolraft/raft-core';
 export { AppError, RaftError } from '@lolraft/raft-core/client/internal';
 export { PermanentError, RetryAfterError } from '@lolraft/app/client/internal';
 
-// Class apps.
-export { classApp } from './declared-app/class-version.js';
-export { AppClient } from './legacy/class-app/client.js';
-export type { AnswerOf, App, CommandOf, QueryOf, ReadingOf, SnapshotApp, StateApp } from './legacy/class-app/types.js';
+// Reads the data of a class app.
+export { classApp } from './old-log/class-version.js';

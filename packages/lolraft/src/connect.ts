@@ -1,9 +1,9 @@
 import type { DeclaredApp } from '@lolraft/app';
 import { DeclaredClient, isDeclaredApp } from '@lolraft/app/client/internal';
 import type { OptionsInput } from '@lolraft/raft-core';
-import { type AppClient, connectClassApp } from './legacy/class-app/client.js';
-import type { App } from './legacy/class-app/types.js';
+import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { clientOptions, type ConnectOptions, openClient, readConnectOptions } from './open-client.js';
+import { classAppError, refuseClassApp } from './refuse-class-app.js';
 import { type ConnectableApp, isShardedApp } from './sharded-app/sharded-app.js';
 
 type Addresses = string | readonly string[];
@@ -26,31 +26,25 @@ export function connect<Client>(
   addresses: Addresses,
   options?: OptionsInput<ConnectOptions>,
 ): Client;
-/** The same for the class app `A`. */
-export function connect<A extends App>(addresses: Addresses, options?: OptionsInput<ConnectOptions>): AppClient<A>;
 /** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong argument. */
-export function connect<A>(
-  first: A extends AnyApp ? A : Addresses,
-  ...rest: [A] extends [AnyApp]
-    ? [addresses: Addresses, options?: OptionsInput<ConnectOptions>]
-    : [options?: unknown extends A ? ConnectOptions : OptionsInput<ConnectOptions>]
-): unknown extends A
-  ? AppClient<A & App>
-  : A extends DeclaredApp
-    ? DeclaredClient<A>
-    : A extends ConnectableApp<infer Client>
-      ? Client
-      : AppClient<A extends App ? A : App>;
-export function connect(
-  app: AnyApp | Addresses,
-  second?: Addresses | OptionsInput<ConnectOptions>,
-  input?: OptionsInput<ConnectOptions>,
-): unknown {
-  if (!isDeclaredApp(app) && !isShardedApp(app))
-    return connectClassApp(app, readConnectOptions(second as OptionsInput<ConnectOptions> | undefined));
+export function connect<A extends AnyApp>(
+  app: A,
+  addresses: Addresses,
+  options?: OptionsInput<ConnectOptions>,
+): A extends DeclaredApp ? DeclaredClient<A> : A extends ConnectableApp<infer Client> ? Client : never;
+export function connect(app: AnyApp, addresses: Addresses, input?: OptionsInput<ConnectOptions>): unknown {
+  checkApp(app);
   const options = readConnectOptions(input);
   const { cluster, timeout } = options;
-  if (isDeclaredApp(app))
-    return new DeclaredClient(app, openClient(second as Addresses, options), { cluster, timeout });
-  return app.createClient({ ...clientOptions(second as Addresses, options), cluster });
+  if (isDeclaredApp(app)) return new DeclaredClient(app, openClient(addresses, options), { cluster, timeout });
+  return app.createClient({ ...clientOptions(addresses, options), cluster });
+}
+
+function checkApp(app: unknown): void {
+  if (isDeclaredApp(app) || isShardedApp(app)) return;
+  // The client of a class app passed only addresses.
+  if (typeof app === 'string' || Array.isArray(app))
+    throw classAppError('connect needs the app before the addresses, and', 'new YourClass()', 'use RaftAppClient');
+  refuseClassApp('connect', app);
+  throw new InvalidArgumentError('connect needs the result of defineApp or shardApp, and then the addresses');
 }

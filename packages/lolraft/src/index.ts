@@ -16,9 +16,6 @@ export type { GroupContext, RaftAppContext, RaftAppFactory } from './raft-app/fa
 export type { CreateGroupOptions, GroupChangeOptions } from './groups/options.js';
 export type { RaftAppNode, RaftAppStartOptions } from './raft-app/node.js';
 
-// Class apps.
-export type { AppNode, StartOptions } from './legacy/class-app/node.js';
-
 // The building blocks, for programs that need more than the defaults.
 export {
   RaftNode,

@@ -6,32 +6,38 @@ function isClassApp(value: unknown): value is object {
   return typeof apply === 'function' && apply !== Function.prototype.apply;
 }
 
-/** The expression that creates the app, such as `new Bank()`. */
-function creationOf(app: object): string {
-  const name = (app.constructor as { readonly name?: string } | undefined)?.name ?? '';
-  return ['', 'Object', 'Function'].includes(name) ? 'createApp()' : `new ${name}()`;
+/**
+ * The refusal of a class app, with the declaration that keeps its data.
+ * @param creation the expression that creates the app, such as `new Bank()`.
+ * @param ifRaftApp what to do instead for a `RaftApp`, if the caller may have meant one.
+ */
+export function classAppError(caller: string, creation: string, ifRaftApp?: string): InvalidArgumentError {
+  const lines = [
+    `${caller} takes no class app. Declare the app, and keep the class unchanged to read its data:`,
+    '  const app = defineApp({',
+    "    name: 'my-app',",
+    `    previous: classApp(() => ${creation}),`,
+    '    migrate: (old) => ({ data: old }),',
+    `    state: () => ({ data: ${creation}.state }),`,
+    '    commands: { /* a function (state, input) for each kind of command */ },',
+    '    queries: { /* a function (state, input) for each kind of query */ },',
+    '  });',
+    'Start the nodes with the same cluster, members and folder. Then deploy clients with connect(app, addresses).',
+  ];
+  if (ifRaftApp !== undefined) lines.push(`For a RaftApp, ${ifRaftApp}`);
+  return new InvalidArgumentError(lines.join('\n'));
 }
 
 /**
- * Refuses an instance of a class app, with the declaration that keeps its data. Any other value passes.
+ * Refuses an instance of a class app. Any other value passes.
  * @param caller the public function that got the app, such as `start`.
  * @throws {InvalidArgumentError}
  */
 export function refuseClassApp(caller: string, app: unknown): void {
   if (!isClassApp(app)) return;
-  const creation = creationOf(app);
-  const lines = [
-    `${caller} does not run class apps. Declare the app, and keep the class unchanged to read its data:`,
-    '  const app = defineApp({',
-    "    name: 'my-app',",
-    `    previous: classApp(() => ${creation}),`,
-    '    migrate: (old) => old,',
-    `    state: () => ${creation}.state,`,
-    '    commands: { /* a function (state, input) for each kind of command of apply */ },',
-    '    queries: { /* a function (state, input) for each kind of query */ },',
-    '  });',
-  ];
+  const name = (app.constructor as { readonly name?: string } | undefined)?.name ?? '';
+  const creation = ['', 'Object', 'Function'].includes(name) ? 'createApp()' : `new ${name}()`;
   // A `RaftApp` has the same methods as a class app with its own snapshots.
-  if ('install' in app) lines.push(`If it is a RaftApp, pass a function that makes it: app: () => ${creation}`);
-  throw new InvalidArgumentError(lines.join('\n'));
+  const ifRaftApp = 'install' in app ? `pass a function that makes it to start: app: () => ${creation}` : undefined;
+  throw classAppError(caller, creation, ifRaftApp);
 }

@@ -11,7 +11,6 @@ import {
   aString,
   aTransport,
   checkHostSettings,
-  hasMethods,
   isObject,
   type OptionRules,
   oneOf,
@@ -67,8 +66,8 @@ const RULES: Rules = {
   },
   app: {
     required: rule(
-      'the result of defineApp or shardApp, a function that makes a RaftApp, or an instance of a class app',
-      (value) => isObject(value) || hasMethods(value, 'apply'),
+      'the result of defineApp or shardApp, or a function that makes a RaftApp',
+      (value) => isObject(value) || typeof value === 'function',
     ),
   },
   dev: aBoolean,

@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { InvalidArgumentError, type AppCodec, type MaybePromise, type RaftApp } from '@lolraft/raft-core';
 import { hasMethods } from '@lolraft/raft-core/internal';
+import { classAppError } from '../refuse-class-app.js';
 
 /** What belongs to one instance of a `RaftApp`. */
 export interface RaftAppContext {
@@ -47,9 +48,7 @@ export function refuseClass(factory: RaftAppFactory<unknown, unknown>): void {
   // Only a class has a prototype that cannot be replaced.
   const prototype = Object.getOwnPropertyDescriptor(factory, 'prototype');
   if (prototype?.writable === false || hasMethods(prototype?.value, 'apply'))
-    throw new InvalidArgumentError(
-      `app is a class: pass () => new ${factory.name}() for a RaftApp, or an instance for a class app`,
-    );
+    throw classAppError('start', `new ${factory.name}()`, `pass a function that makes it: () => new ${factory.name}()`);
 }
 
 /** @throws {InvalidArgumentError} or the error of the factory. Its cleanups have run then. */

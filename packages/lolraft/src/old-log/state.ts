@@ -19,12 +19,11 @@ export interface Keys {
 
 export interface DecodedState {
   readonly state: unknown;
-  /** The initial state's keys in the code that wrote the snapshot; undefined if an older build wrote it. */
-  readonly initialKeys: Keys | undefined;
 }
 
 interface Stored {
   readonly state?: unknown;
+  /** Only older releases read it, which may follow after a rollback. */
   readonly initialKeys?: Keys | undefined;
   readonly shared?: readonly (readonly [Path, Path])[] | undefined;
   readonly unset?: readonly UnsetFields[] | undefined;
@@ -94,9 +93,9 @@ export function copyState(state: unknown): unknown {
   return withShared(parse(Buffer.from(encodeState(state)))).state;
 }
 
-function withShared({ state, initialKeys, shared = [] }: Stored): DecodedState {
+function withShared({ state, shared = [] }: Stored): DecodedState {
   for (const [path, first] of shared) replaceAt(state, path, valueAt(state, first));
-  return { state, initialKeys };
+  return { state };
 }
 
 function parse(bytes: Buffer): Stored {

@@ -4,9 +4,6 @@ export type Path = readonly (string | number)[];
 /** A plain object or an array. */
 export type Container = Record<string | number, unknown>;
 
-/** Commands and responses are checked to this depth, so the check needs little stack. */
-const MAX_DEPTH = 64;
-
 export function isPlainObject(value: unknown): value is Container {
   if (typeof value !== 'object' || value === null) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
@@ -56,35 +53,4 @@ export function nonJsonKind(value: unknown, isInArray: boolean): string | undefi
 
 function className(value: object): string {
   return (value as { readonly constructor?: { readonly name?: string } }).constructor?.name ?? 'class instance';
-}
-
-/** A part of a value that JSON changes. */
-export interface JsonChange {
-  readonly path: Path;
-  readonly kind: string;
-  /** True if its content is lost or garbled, like a Map's. False if it has a JSON form, like a Date or NaN. */
-  readonly isLost: boolean;
-}
-
-/** Finds a part that JSON changes, preferring one whose content is lost. */
-export function findJsonChange(value: unknown, isInArray = false, ancestors: unknown[] = []): JsonChange | undefined {
-  const kind = nonJsonKind(value, isInArray);
-  if (kind !== undefined) return { path: [], kind, isLost: isLostInJson(value) };
-  if (!isContainer(value) || ancestors.length >= MAX_DEPTH || ancestors.includes(value)) return undefined;
-  const isArray = Array.isArray(value);
-  let found: JsonChange | undefined;
-  ancestors.push(value);
-  for (const key of isArray ? (value as unknown[]).keys() : Object.keys(value)) {
-    const change = findJsonChange(value[key], isArray, ancestors);
-    if (change !== undefined && (found === undefined || change.isLost))
-      found = { ...change, path: [key, ...change.path] };
-    if (found?.isLost === true) break;
-  }
-  ancestors.pop();
-  return found;
-}
-
-function isLostInJson(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null || 'toJSON' in value) return false;
-  return value instanceof Map || value instanceof Set || value instanceof ArrayBuffer || ArrayBuffer.isView(value);
 }

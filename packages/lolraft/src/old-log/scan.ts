@@ -1,8 +1,4 @@
-import { complete } from '@lolraft/raft-core/client/internal';
 import { isContainer, nonJsonKind, type Path } from './values.js';
-
-/** The number of values that a scan visits between yields. */
-const STEP = 1_024;
 
 export interface Finding {
   readonly path: Path;
@@ -15,9 +11,6 @@ export type UnsetFields = readonly [object: Path, fields: readonly (readonly [po
 
 /** The facts about a state that a snapshot needs. */
 export interface Scan {
-  values: number;
-  /** Characters in its strings and keys. */
-  characters: number;
   /** For each further reference to an object: its path, and the path of the first reference. */
   readonly shared: (readonly [Path, Path])[];
   readonly unset: UnsetFields[];
@@ -54,9 +47,9 @@ function isInside(visit: Visit, outer: Visit): boolean {
   return false;
 }
 
-/** Walks a state depth first. It pauses often, so that a caller can spread the work over time. */
-export function* scanInSteps(state: unknown): Generator<undefined, Scan, undefined> {
-  const scan: Scan = { values: 0, characters: 0, shared: [], unset: [] };
+/** Walks a state depth first. */
+export function scanState(state: unknown): Scan {
+  const scan: Scan = { shared: [], unset: [] };
   const seen = new Map<unknown, Visit>();
   const stack: Visit[] = [{ value: state, key: '', parent: undefined }];
   for (let visit = stack.pop(); visit !== undefined; visit = stack.pop()) {
@@ -67,12 +60,9 @@ export function* scanInSteps(state: unknown): Generator<undefined, Scan, undefin
     let position = 0;
     for (const key of isArray ? (parts as unknown[]).keys() : Object.keys(parts)) {
       const value = parts[key];
-      if (typeof key === 'string') scan.characters += key.length;
       if (typeof key === 'string' && value === undefined) unset.push([position, key]);
       position++;
-      if (typeof value === 'string') scan.characters += value.length;
-      else if (!Number.isFinite(value)) stack.push({ value, key, parent: visit });
-      if (++scan.values % STEP === 0) yield;
+      if (typeof value !== 'string' && !Number.isFinite(value)) stack.push({ value, key, parent: visit });
     }
     if (unset.length > 0) scan.unset.push([pathOf(visit), unset]);
   }
@@ -94,8 +84,4 @@ function partsOf(visit: Visit, scan: Scan, seen: Map<unknown, Visit>): Record<st
   seen.set(value, visit);
   const parts = value instanceof Map || value instanceof Set ? [...(value as Iterable<unknown>)] : value;
   return isContainer(parts) ? parts : undefined;
-}
-
-export function scanState(state: unknown): Scan {
-  return complete(scanInSteps(state));
 }

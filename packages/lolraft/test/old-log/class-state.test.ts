@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { canonicalState } from '../src/legacy/class-app/canonical.js';
-import { decodeState, encodeState, inChunks } from '../src/legacy/class-app/state.js';
+import { canonicalState } from '../../src/old-log/canonical.js';
+import { decodeState, encodeState, inChunks } from '../../src/old-log/state.js';
 
 const restored = async <T>(state: T): Promise<T> => (await decodeState(inChunks(encodeState(state)))).state as T;
 /** How the released builds read a snapshot. */
