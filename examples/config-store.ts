@@ -9,7 +9,6 @@ interface Setting {
 
 const config = defineApp({
   name: 'config',
-  replicate: 'changes',
   state: () => ({ settings: new Table<string, Setting>() }),
   commands: {
     /** `version` is 0 for a new setting. */

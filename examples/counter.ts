@@ -4,7 +4,6 @@ import { defineApp, start } from 'lolraft';
 
 const app = defineApp({
   name: 'counter',
-  replicate: 'changes',
   state: () => ({ count: 0 }),
   commands: { add: (state, amount: number) => (state.count += amount) },
 });

@@ -5,7 +5,6 @@ import { defineApp, start, Table } from 'lolraft';
 
 const visits = defineApp({
   name: 'visits',
-  replicate: 'changes',
   state: () => ({ pages: new Table<string, number>() }),
   commands: {
     count({ pages }, page: string) {

@@ -7,7 +7,6 @@ const LEASE = 5_000;
 
 const queue = defineApp({
   name: 'jobs',
-  replicate: 'changes',
   state: () => ({
     lastId: 0,
     waiting: new Table<number, string>(),

@@ -9,7 +9,6 @@ import { AppError, defineApp, start } from 'lolraft';
 
 const notes = defineApp({
   name: 'notes',
-  replicate: 'changes',
   state: sqlite(`
     CREATE TABLE notes (
       id INTEGER PRIMARY KEY,

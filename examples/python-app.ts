@@ -1,14 +1,19 @@
 // The state machine in Python: named counters, which any other language could keep too. Needs python3.
 import { fileURLToPath } from 'node:url';
 import { AppBridge, keepNode } from '@lolraft/app-bridge';
-import { connect, FsSnapshots, jsonCodec, openStorage, RaftNode, WsTransport } from 'lolraft';
+import {
+  FsSnapshots,
+  jsonCodec,
+  openStorage,
+  RaftAppClient,
+  RaftClient,
+  RaftNode,
+  WsClientTransport,
+  WsTransport,
+} from 'lolraft';
 
-/** What clients have to know of an app in another language. */
-interface Counters {
-  state: unknown;
-  apply(command: { name: string; add: number }): number;
-  query(question: { name: string }): number;
-}
+/** What clients have to know of an app in another language: its command, response and query. */
+const codec = jsonCodec<{ name: string; add: number }, number, { name: string }>();
 
 // Beside it lies lol_app.py, which speaks with the node and needs nothing but Python.
 const PROGRAM = fileURLToPath(
@@ -19,7 +24,7 @@ const bridge = await AppBridge.open({ command: { file: 'python3', args: [PROGRAM
 // If Python dies, it is started again, and gets its state back from the log.
 const kept = await keepNode({
   bridge,
-  codec: jsonCodec(),
+  codec,
   start: async (app) =>
     RaftNode.start({
       app,
@@ -33,9 +38,14 @@ const kept = await keepNode({
     }),
 });
 
-const counters = connect<Counters>('ws://127.0.0.1:7001', { timeout: 60_000 });
+const client = new RaftClient({
+  transport: new WsClientTransport(),
+  endpoints: ['ws://127.0.0.1:7001'],
+  timeout: 60_000,
+});
+const counters = new RaftAppClient(client, codec);
 for (let visits = 0; visits < 10; ) {
-  visits = await counters.write({ name: 'visits', add: 1 });
+  visits = (await counters.write({ name: 'visits', add: 1 })).value;
   console.log(`Python has counted to ${visits}`);
 }
 await counters.close();

@@ -57,6 +57,11 @@ describe('the examples', function () {
     }
   });
 
+  it('keyed-app keeps its values after a restart', async () => {
+    await using visits = await Example.prepare('keyed-app', folder);
+    for (const run of [1, 2]) expect(await visits.stdoutOf()).to.equal(`about: ${run}\nhome: ${2 * run}\n`);
+  });
+
   it('counter keeps counting when a node is killed', async () => {
     await using counter = await Example.prepare('counter', folder);
     const [first] = NODES.map((id) => counter.start(id));

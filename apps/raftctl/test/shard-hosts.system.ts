@@ -4,7 +4,7 @@ import path from 'node:path';
 import { RaftHost } from '@lolraft/raft-core';
 import { BUILD_VERSIONS } from '@lolraft/raft-core/internal';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
-import { keyedApp, ShardApp } from '@lolraft/sharding';
+import { ShardApp } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { nodeIds } from '@lolraft/tool-cluster-kit';
 import { until } from '@lolraft/tool-process-kit';
@@ -254,7 +254,7 @@ describe('raftctl with the hosts of a sharded service', function () {
     const learner = await RaftHost.start({
       ...{ id: 'n5', initial: 'existing', members, cluster: { name: 'stock', token: '' } },
       ...{ transport: network.transport('mem:n5'), storage: new MemoryStorage(), snapshots: new MemorySnapshots() },
-      groups: { main: { app: new ShardApp(keyedApp(stock), { begins: 'with everything' }) } },
+      groups: { main: { app: new ShardApp(stock(), { begins: 'with everything' }) } },
     });
     try {
       await service.succeeds('add', 'n5', 'mem:n5', '--learner');

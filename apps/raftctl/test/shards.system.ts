@@ -3,20 +3,12 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { RaftHost } from '@lolraft/raft-core';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
-import {
-  DIRECTORY,
-  DirectoryClient,
-  directoryApp,
-  keyedApp,
-  KeyedClient,
-  ShardAdmin,
-  ShardApp,
-} from '@lolraft/sharding';
+import { DIRECTORY, DirectoryClient, directoryApp, ShardAdmin, ShardApp, ShardClient } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
-import { ShardService, stock } from './support/shard-service.js';
+import { ShardService, stock, stockCodec } from './support/shard-service.js';
 
 describe('raftctl shards', function () {
   this.timeout(120_000);
@@ -30,13 +22,15 @@ describe('raftctl shards', function () {
 
   it('splits, moves and merges shards, and shows them', async () => {
     await service.untilListed(/n4 .*mem:n4/);
-    await using client = new KeyedClient(stock, { transport: network.client(), endpoints: ['mem:n1'] });
-    for (const item of ['apple', 'melon']) await client.write({ item, add: 1 });
+    await using client = new ShardClient({ transport: network.client(), endpoints: ['mem:n1'] });
+    const call = async (kind: 'write' | 'read', item: string): Promise<number> =>
+      stockCodec.answer.decode((await client[kind](item, stockCodec.command.encode(item))).value);
+    for (const item of ['apple', 'melon']) await call('write', item);
     const split = await shards(['split', 'm']);
     expect(split.code, split.err).to.equal(0);
     expect(split.out).to.match(/^FROM +GROUP +HOSTS\n"" +main +n1, n2, n3\n"m" +shard-\d+ +n\d, n\d, n\d\n/);
     expect((await shards(['split', 'm'])).out, 'again').to.equal(split.out);
-    expect(await client.write({ item: 'melon', add: 1 })).to.equal(2);
+    expect(await call('write', 'melon')).to.equal(2);
 
     const no = await shards(['move', 'm', 'main'], () => 'no');
     expect([no.code, no.asked.length]).to.deep.equal([1, 1]);
@@ -46,7 +40,7 @@ describe('raftctl shards', function () {
     const moved = await shards(['move', 'm', 'main'], () => 'yes');
     expect(moved.out, moved.err).to.match(/"" +main .*\n\n/);
     expect((await shards(['move', 'x', 'main'])).err).to.include('no shard begins at "x"');
-    expect(await client.get('melon')).to.equal(2);
+    expect(await call('read', 'melon')).to.equal(2);
   });
 
   it('does not let the snapshot of one group pass for a backup', async () => {
@@ -69,7 +63,7 @@ describe('raftctl shards', function () {
         storage: new MemoryStorage(),
         snapshots: new MemorySnapshots(),
       },
-      groups: { main: { app: new ShardApp(keyedApp(stock), { begins: 'with nothing' }) } },
+      groups: { main: { app: new ShardApp(stock(), { begins: 'with nothing' }) } },
     });
     const file = path.join(tmpdir(), `lol-one-shard-${host.storeId}`);
     const { code, err } = await other.raftctl(['snapshot', 'save', file]);

@@ -32,8 +32,8 @@ export class Example implements AsyncDisposable {
     const free = await Promise.all(names.map(() => freePort()));
     const ports = new Map(names.map((each, i) => [each, free[i] ?? 0]));
     // Packages are found from the copy's folder. Servers start often, so they load the bundled ones.
-    const beside =
-      !program.includes('import.meta.resolve') && names.length > 0 ? path.dirname(await quickModules()) : COMPILED;
+    const needsOwnFolder = /import\.meta\.resolve|from '\.\//.test(program);
+    const beside = !needsOwnFolder && names.length > 0 ? path.dirname(await quickModules()) : COMPILED;
     const file = path.join(beside, `${name}.${process.pid}.mjs`);
     writeFileSync(
       file,

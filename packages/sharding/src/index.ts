@@ -4,13 +4,11 @@ export { ShardRuntime } from './host/shard-runtime.js';
 export type { HostCallOptions, ShardRuntimeOptions } from './host/shard-runtime-options.js';
 
 // Makes an app shardable.
-export { keyedApp, type Applied, type KeyedApp } from './legacy/keyed/keyed-app.js';
 export * from './group/shardable-app.js';
 export { ShardApp, type ShardAppOptions } from './group/shard-app.js';
 export { keyOfBytes, type Key, type KeyRange, type Keys } from './keys/key-range.js';
 
 // Clients.
-export { KeyedClient } from './legacy/keyed/keyed-client.js';
 export {
   ShardClient,
   type PartResponse,

@@ -1,21 +1,50 @@
-import { type ClientTransport, type MountedService, systemClock } from '@lolraft/raft-core';
+import { text } from 'node:stream/consumers';
+import { type ClientTransport, jsonCodec, type MountedService, systemClock } from '@lolraft/raft-core';
 import { MetricsService } from '@lolraft/raft-metrics/service';
 import { MemorySnapshots } from '@lolraft/raft-testkit';
-import { keyedApp, type KeyedApp, ShardHost, type ShardHostOptions, type ShardPolicy } from '@lolraft/sharding';
+import {
+  type KeyRange,
+  partedApp,
+  type ShardableApp,
+  ShardHost,
+  type ShardHostOptions,
+  type ShardPolicy,
+} from '@lolraft/sharding';
 import { MemoryCluster, type NodeDefaults, nodeIds } from '@lolraft/tool-cluster-kit';
 import { expect } from 'chai';
 import { run } from '../../src/index.js';
 import { testTerminal } from './cluster.js';
 
-export interface Add {
-  readonly item: string;
-  readonly add: number;
-}
+/** A command and a query are both the name of an item. */
+export const stockCodec = jsonCodec<string, number>();
 
-export const stock: KeyedApp<Add, number, number> = {
-  keyOf: ({ item }) => item,
-  apply: (value = 0, { add }) => ({ value: value + add, answer: value + add }),
-};
+/** Counts the commands for each item. */
+export function stock(): ShardableApp {
+  const counts = new Map<string, number>();
+  const within = ({ from, to }: KeyRange) =>
+    [...counts].filter(([key]) => key >= from && (to === undefined || key < to));
+  const encode = (range: KeyRange): Uint8Array => Buffer.from(JSON.stringify(within(range)));
+  const replace = (range: KeyRange, json = '[]'): void => {
+    for (const [key] of within(range)) counts.delete(key);
+    for (const [key, count] of JSON.parse(json) as [string, number][]) counts.set(key, count);
+  };
+  return partedApp(
+    {
+      apply: (item) => counts.set(item, (counts.get(item) ?? 0) + 1).get(item) ?? 0,
+      query: (item) => counts.get(item) ?? 0,
+      install: async (snapshot) => replace({ from: '' }, snapshot && (await text(snapshot.read()))),
+      snapshot() {
+        const bytes = encode({ from: '' });
+        return { read: () => [bytes] };
+      },
+      keysOfCommand: (item) => item,
+      keysOfQuery: (item) => item,
+      exportKeys: (range) => ({ bytes: encode(range) }),
+      importKeys: (range, bytes) => replace(range, bytes && Buffer.from(bytes).toString()),
+    },
+    stockCodec,
+  );
+}
 
 /** Four hosts of a sharded service, three of them initial members, and a raftctl that reaches them. */
 export class ShardService extends MemoryCluster<ShardHost, Partial<ShardHostOptions>> {
@@ -50,7 +79,7 @@ export class ShardService extends MemoryCluster<ShardHost, Partial<ShardHostOpti
     return ShardHost.start({
       ...defaults,
       cluster: { ...defaults.cluster, initialVersion: this.initialVersion },
-      app: () => keyedApp(stock),
+      app: stock,
       zone: `zone-${defaults.id}`,
       times: { interval: 50, removeAfter: 500 },
       clients: this.network.client(),

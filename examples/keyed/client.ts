@@ -1,38 +1,32 @@
-import { type AppCodec, InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import {
-  ShardClient,
+  type Key,
+  type KeyRange,
   type ShardCallOptions,
+  ShardClient,
   type ShardClientOptions,
   type ShardReadOptions,
-} from '../../client/shard-client.js';
-import { type AppLogOptions, type Warn, warnings } from '../../group/warnings.js';
-import { isKeys, notKeys } from '../../keys/check-keys.js';
-import { ALL_KEYS, type Key, type KeyRange, keyAfter, rangeOf } from '../../keys/key-range.js';
+} from '@lolraft/sharding';
+import type { KeyedApp } from './app.js';
+import { keyedCodec } from './codec.js';
 import { describeProblem, jsonProblem } from './json-problem.js';
-import { type KeyedApp, keyedCodec, type KeyedEntries, type KeyedQuery } from './keyed-app.js';
 
 /** The maximum number of values in one response. */
 const PAGE = 1_000;
 
-/**
- * Calls a `keyedApp`.
- * @legacy Use `shardApp` and `connect`.
- */
+const keyAfter = (key: Key): Key => `${key}\0`;
+
+/** Calls a `keyedApp`. */
 export class KeyedClient<C, V, R> implements AsyncDisposable {
   /** For the map of shards, and calls of other kinds. */
   readonly shards: ShardClient;
   readonly #keyOf: (command: C) => Key;
-  readonly #isStrict: boolean;
-  readonly #warn: Warn;
-  readonly #codec: AppCodec<C, R, KeyedQuery, KeyedEntries<V>>;
+  readonly #codec = keyedCodec<C, V, R>();
 
-  /** Uses only the app's `keyOf` and `strict`. @throws {InvalidArgumentError} */
-  constructor(app: KeyedApp<C, V, R>, { log, ...options }: ShardClientOptions & AppLogOptions) {
+  /** Uses only the app's `keyOf`. @throws {InvalidArgumentError} */
+  constructor(app: KeyedApp<C, V, R>, options: ShardClientOptions) {
     this.shards = new ShardClient(options);
-    this.#isStrict = app.strict === true;
-    this.#warn = warnings({ log });
     this.#keyOf = (command) => app.keyOf(command);
-    this.#codec = keyedCodec<C, V, R>();
   }
 
   /**
@@ -40,26 +34,21 @@ export class KeyedClient<C, V, R> implements AsyncDisposable {
    * @throws {RaftError} `outcome` says whether it may have been applied.
    */
   async write(command: C, options?: ShardCallOptions): Promise<R> {
-    const key = this.#keyOf(command);
-    if (!isKeys(key)) throw notKeys(key);
     const problem = jsonProblem(command);
-    if (problem !== undefined) {
-      if (this.#isStrict) throw new InvalidArgumentError(describeProblem('the command', problem));
-      this.#warn('the command', describeProblem('a command', problem));
-    }
-    const { value } = await this.shards.write(key, this.#codec.command.encode(command), options);
+    if (problem !== undefined) throw new InvalidArgumentError(describeProblem('the command', problem));
+    const payload = this.#codec.command.encode({ command, isStrict: true });
+    const { value } = await this.shards.write(this.#keyOf(command), payload, options);
     return this.#codec.response.decode(value);
   }
 
   async get(key: Key, options?: ShardReadOptions): Promise<V | undefined> {
-    if (!isKeys(key)) throw notKeys(key);
-    const query = this.#codec.query.encode({ range: rangeOf(key), limit: 1 });
+    const query = this.#codec.query.encode({ range: { from: key, to: keyAfter(key) }, limit: 1 });
     return this.#codec.answer.decode((await this.shards.read(key, query, options)).value)[0]?.[1];
   }
 
   /** All entries of a range in key order, across shards. Each page of up to 1,000 is consistent in itself. */
   async *entries(
-    range: KeyRange = ALL_KEYS,
+    range: KeyRange = { from: '' },
     options?: ShardReadOptions,
   ): AsyncGenerator<readonly [Key, V], void, undefined> {
     for (let from: Key | undefined = range.from; from !== undefined; ) {

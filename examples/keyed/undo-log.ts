@@ -18,10 +18,6 @@ export class UndoLog {
     }
   }
 
-  get hasChanged(): boolean {
-    return [...this.#saved].some(([object, fields]) => differs(object, fields));
-  }
-
   undo(): void {
     for (const [object, fields] of this.#saved) {
       if (!differs(object, fields)) continue;

@@ -1,90 +1,58 @@
-import {
-  AppError,
-  type CommandContext,
-  CorruptionError,
-  jsonCodec,
-  type MaybePromise,
-  type StoredSnapshot,
-} from '@lolraft/raft-core';
-import { interopDefault } from '@lolraft/raft-core/internal';
+// `keyedApp` of the releases before 0.5.0, on the public API. It has the same entries, snapshots and exported keys, so
+// it opens their data and runs beside their hosts. For a new app, use `shardApp`.
+import { AppError, type CommandContext, CorruptionError, type StoredSnapshot } from '@lolraft/raft-core';
+import { type AppLogOptions, type Key, type KeyRange, partedApp, type ShardableApp } from '@lolraft/sharding';
 import btree from 'sorted-btree';
-import { applyError } from '../../group/apply-errors.js';
-import { partedApp, type ShardableApp } from '../../group/shardable-app.js';
-import { type AppLogOptions, type Warn, warnings } from '../../group/warnings.js';
-import { holdsKey, type Key, type KeyRange } from '../../keys/key-range.js';
+import { type KeyedCommand, keyedCodec } from './codec.js';
 import { describeProblem, jsonProblem } from './json-problem.js';
 import { UndoLog } from './undo-log.js';
-import { sortedKeys } from '../../group/shard-comparison.js';
 
-/**
- * The result of a command: the key's new value, and the response.
- * @legacy Use `shardApp`.
- */
+/** The result of a command: the key's new value, and the response. */
 export interface Applied<V, R> {
   /** `undefined`: the key has no value any more. */
   readonly value: V | undefined;
   readonly answer: R;
 }
 
-/**
- * An app with one value per key, whose commands each touch one key. Values, commands and responses are JSON.
- * @legacy Use `shardApp`.
- */
+/** An app with one value per key, whose commands each touch one key. Values, commands and responses are JSON. */
 export interface KeyedApp<C, V, R> {
   keyOf(command: C): Key;
   /**
    * Must be deterministic, and must not mutate `value`, which a snapshot may still read. Do not store times from
    * `context` in a value: they belong to the group that currently has the key.
    *
-   * A thrown error reaches the writer as an `AppError`. The key keeps its value, and the shard continues.
+   * A thrown error reaches the writer as an `AppError`, and so does `NOT_JSON` for a result that JSON would change,
+   * such as a `Set` or a `Date`. The key keeps its value then.
    */
   apply(value: V | undefined, command: C, context: CommandContext): Applied<V, R>;
-  /**
-   * Rejects a write whose command, value or response does not survive a JSON round trip, such as a `Set` or a `Date`.
-   * Without it, such a write is applied with a warning. It affects the results of commands in the log, so it must be
-   * equal on all hosts. Set it from the first start of a service.
-   */
+  /** Keep the value that the service has had. It decides the results of the commands of the former `KeyedClient`. */
   readonly strict?: boolean | undefined;
-}
-
-/** Asks for the values of a range, in order of keys, `limit` of them at most. */
-export interface KeyedQuery {
-  readonly range: KeyRange;
-  readonly limit: number;
-}
-
-export type KeyedEntries<V> = readonly (readonly [Key, V])[];
-
-export function keyedCodec<C, V, R>() {
-  return jsonCodec<C, R, KeyedQuery, KeyedEntries<V>>();
 }
 
 /** The approximate size of a snapshot piece, in characters. */
 const PIECE = 64 * 1024;
 
 type Tree<V> = btree.default<Key, V>;
-const newTree = <V>(): Tree<V> =>
-  new (interopDefault(btree))<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
+// Node gives a CommonJS module as the default export, and some bundlers give its `default`.
+const BTree = ((btree as Partial<typeof btree>).default ?? btree) as typeof btree.default;
+const newTree = <V>(): Tree<V> => new BTree<Key, V>(undefined, (a, b) => (a < b ? -1 : a > b ? 1 : 0));
 
-/**
- * Builds a shardable app from a `KeyedApp`, adding queries, snapshots, and export and import of keys.
- * @legacy Use `shardApp`.
- */
-export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOptions): ShardableApp {
-  const warn = warnings(options);
+function* entriesFrom<V>(tree: Tree<V>, { from, to }: KeyRange): Generator<[Key, V], void, undefined> {
+  // Each entry is copied, because the tree's iterator may reuse its array.
+  for (const [key, value] of tree.entries(from)) {
+    if (to !== undefined && key >= to) return;
+    yield [key, value];
+  }
+}
+
+/** Builds a shardable app from a `KeyedApp`, adding queries, snapshots, and export and import of keys. */
+export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, { log = console.warn }: AppLogOptions = {}): ShardableApp {
   let values = newTree<V>();
-  const entriesFrom = function* (tree: Tree<V>, range: KeyRange): Generator<[Key, V], void, undefined> {
-    for (const entry of tree.entries(range.from)) {
-      if (!holdsKey(range, entry[0])) return;
-      // Copy the entry: the tree's iterator may reuse its array.
-      yield [entry[0], entry[1]];
-    }
-  };
-  return partedApp<C, R, KeyedQuery, KeyedEntries<V>>(
+  return partedApp(
     {
-      apply: (command, context) => {
-        const key = app.keyOf(command);
-        const { value, answer } = applyChecked(app, values.get(key), command, context, warn);
+      apply: (input, context) => {
+        const key = app.keyOf(input.command);
+        const { value, answer } = applyChecked(app, values.get(key), input, context, log);
         if (value === undefined) values.delete(key);
         else values.set(key, value);
         return answer;
@@ -97,12 +65,8 @@ export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOption
         }
         return found;
       },
-      install: (snapshot): MaybePromise<void> => {
-        if (snapshot === undefined) values = newTree<V>();
-        else
-          return readTree<V>(snapshot).then((tree) => {
-            values = tree;
-          });
+      install: async (snapshot) => {
+        values = snapshot === undefined ? newTree<V>() : await readTree<V>(snapshot);
       },
       snapshot: () => {
         const view = values.clone();
@@ -115,7 +79,7 @@ export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOption
           return { read: () => pieces(entriesFrom(view, { from: '' }), sortedKeys) };
         },
       },
-      keysOfCommand: (command) => app.keyOf(command),
+      keysOfCommand: ({ command }) => app.keyOf(command),
       keysOfQuery: ({ range }) => range,
       exportKeys: (range, maxBytes) => {
         let lines = '';
@@ -131,42 +95,45 @@ export function keyedApp<C, V, R>(app: KeyedApp<C, V, R>, options?: AppLogOption
       },
     },
     keyedCodec<C, V, R>(),
-    options,
+    { log },
   );
 }
 
-/**
- * Calls `apply`, and checks what it did. Unless the app is strict, each command that released builds survive has the
- * same result as there: their logs are replayed here, and they may run other replicas.
- */
+/** Calls `apply`, and checks what it did. A command that is not strict was acknowledged despite such problems. */
 function applyChecked<C, V, R>(
   app: KeyedApp<C, V, R>,
   old: V | undefined,
-  command: C,
+  input: KeyedCommand<C>,
   context: CommandContext,
-  warn: Warn,
+  log: (line: string) => void,
 ): Applied<V, R> {
-  const { index } = context;
-  const isStrict = app.strict === true;
-  const before = typeof old === 'object' ? new UndoLog(old) : undefined;
+  const isStrict = input.isStrict || app.strict === true;
+  const before = new UndoLog(old);
   try {
-    const { value, answer } = app.apply(old, command, context);
-    for (const [what, checked] of [
-      ['the value', value],
-      ['the answer', answer],
-    ] as const) {
+    const { value, answer } = app.apply(old, input.command, context);
+    for (const [what, checked] of Object.entries({ 'the value': value, 'the answer': answer })) {
       const problem = jsonProblem(checked);
       if (problem === undefined) continue;
       if (isStrict) throw new AppError('NOT_JSON', describeProblem(what, problem));
-      warn(what, `DATA WILL BE LOST: at index ${index}, ${describeProblem(what, problem)}`);
+      log(
+        `DATA WILL BE LOST by a former client's command at index ${context.index}: ${describeProblem(what, problem)}`,
+      );
     }
     return { value, answer };
   } catch (error) {
-    if (isStrict || !(error instanceof AppError)) before?.undo();
-    else if (before?.hasChanged === true)
-      warn('changed', `apply changed its value at index ${index}, and then threw an AppError. The change stays.`);
-    throw applyError(error, index, 'not_applied', warn);
+    if (isStrict || !(error instanceof AppError)) before.undo();
+    // Other hosts may have enough memory or stack to apply the command, so that error stops the group here.
+    if (error instanceof AppError || (error instanceof RangeError && /call stack|allocation/i.test(error.message)))
+      throw error;
+    // `partedApp` would respond with the outcome `unknown`, which differs from the stored results.
+    throw new AppError('APPLY_FAILED', error instanceof Error ? error.message : String(error));
   }
+}
+
+/** A snapshot drops fields that are undefined, so a restored replica may have its fields in another order. */
+function sortedKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 const encoder = new TextEncoder();
