@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { ProcessCluster, type quickModules, SQLITE_BINDING } from '@lolraft/tool-process-kit';
-import { connect, type RaftClient } from 'lolraft';
+import { RaftClient, WsClientTransport } from 'lolraft';
 import { FIXTURES } from './fixtures.js';
 
 const run = promisify(execFile);
@@ -95,8 +95,8 @@ export class Cluster implements AsyncDisposable {
   /** The status of each running node, without TLS. */
   async statuses(group = 'main'): Promise<NodeStatus[]> {
     const addresses = this.servers.nodes.filter((node) => node.process?.isRunning).map(({ address }) => address);
-    await using app = connect(addresses, { timeout: 120_000 });
-    return await Promise.all(addresses.map((address) => app.client.group(group).status(address)));
+    await using client = new RaftClient({ transport: new WsClientTransport(), endpoints: addresses, timeout: 120_000 });
+    return await Promise.all(addresses.map((address) => client.group(group).status(address)));
   }
 
   /** Of the group `main`, without TLS. */

@@ -34,6 +34,11 @@ const CONFIGS = {
   'examples/docs': { compilerOptions: { ...COMMON, rewriteRelativeImportExtensions: true, allowJs: true } },
 };
 
+/** Released programs that use what a later release has removed, as its upgrade steps say: class apps and `keyedApp`. */
+const REMOVED: Readonly<Record<string, readonly string[]>> = {
+  '5959b35': ['examples/python-app.ts', 'examples/docs/docs-reference-class-apps'],
+};
+
 /** Released programs in a temporary folder, compiled against the packages of one built checkout. */
 export class Project implements Disposable {
   readonly #home = mkdtempSync(path.join(tmpdir(), 'lol-released-programs-'));
@@ -44,7 +49,8 @@ export class Project implements Disposable {
   /** @param modules The folder `node_modules` of that checkout. */
   constructor(modules: string, release: string, sources: keyof typeof CONFIGS) {
     const cwd = path.dirname(this.dist);
-    cpSync(path.join(FIXTURES, release, sources), cwd, { recursive: true });
+    const removed = (REMOVED[release] ?? []).map((file) => path.join(FIXTURES, release, file));
+    cpSync(path.join(FIXTURES, release, sources), cwd, { recursive: true, filter: (file) => !removed.includes(file) });
     writeFileSync(path.join(cwd, 'package.json'), '{ "type": "module" }\n');
     writeFileSync(path.join(cwd, 'tsconfig.json'), JSON.stringify(CONFIGS[sources]));
     // The tests of the examples build SQLite with a script in `tools`.

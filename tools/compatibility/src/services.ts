@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { prepareSqlite } from '@lolraft/tool-process-kit';
 import type { Cluster, Program } from './cluster.js';
+import { ROOT } from './fixtures.js';
 
 type BackupFlag = `backup-${'to' | 'every' | 'keep' | 'log-interval'}`;
 /** Flags of `serve`, without their dashes. */
@@ -167,6 +168,16 @@ function app(name: string, program: Program, isSharded: boolean, ...variant: rea
   };
 }
 
+/** Its program has a copy of the example that replaces `keyedApp`, as a user's has. */
+const keyedApp: Service = {
+  ...app('keyed-app', 'stock.mjs', true),
+  async start(cluster, options) {
+    cpSync(path.join(ROOT, 'examples/dist/keyed'), cluster.file('keyed'), { recursive: true });
+    writeFileSync(cluster.file('keyed/package.json'), '{ "type": "module" }\n');
+    await serve('stock.mjs')(cluster, options);
+  },
+};
+
 /** While this file exists, servers and clients run the first version. */
 export const marker = (cluster: Cluster): string => cluster.file('first-version');
 
@@ -270,7 +281,7 @@ export const SERVICES: readonly Service[] = [
   lock,
   lockTokens,
   app('class-app', 'bank.mjs', false),
-  app('keyed-app', 'stock.mjs', true),
+  keyedApp,
   { ...app('composed-app', 'composed.mjs', false), storages: ['rocksdb'] },
   { ...app('raft-app', 'journals.mjs', false), backupTool: 'raftctl' },
   declaredApp('declared-app', 'shop.mjs', false),

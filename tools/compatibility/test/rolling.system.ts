@@ -1,15 +1,10 @@
 import { rejects } from 'node:assert/strict';
-import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { makeLeader, ProcessCluster, prepareSqlite, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from 'lolraft';
 import { describe, it } from 'mocha';
-import { calls, IDS, installRolling } from './support/rolling.js';
-
-/** The soak builds the released checkout, and names its program kvs. */
-const KVS = process.env['LOL_RELEASED_KVS'];
-const RELEASED = path.join(KVS ?? '', '../../../..');
+import { calls, IDS, installRolling, RELEASED } from './support/rolling.js';
 
 /** The kinds of `fixtures/programs/rolling.mjs`, each with its mode. */
 const VARIANTS = [
@@ -20,66 +15,71 @@ const VARIANTS = [
   ['random', 'calls'],
 ] as const;
 
-(KVS === undefined ? describe.skip : describe)('a declared app on a mix of the released build and this one', () => {
-  for (const [kind, mode] of VARIANTS)
-    it(
-      kind === 'random' ? 'serves on all nodes if it is not deterministic' : `raises no alarm in ${kind}, with ${mode}`,
-      async () => {
-        await prepareSqlite();
-        await using cluster = await new ProcessCluster().add(...IDS);
-        const commandOf = installRolling(cluster, kind, RELEASED);
-        const start = (id: string, build: string) => cluster.start(id, commandOf(id, build, mode));
-        await Promise.all(IDS.map((id) => start(id, 'old')));
+(RELEASED === undefined ? describe.skip : describe)(
+  'a declared app on a mix of the released build and this one',
+  () => {
+    for (const [kind, mode] of VARIANTS)
+      it(
+        kind === 'random'
+          ? 'serves on all nodes if it is not deterministic'
+          : `raises no alarm in ${kind}, with ${mode}`,
+        async () => {
+          await prepareSqlite();
+          await using cluster = await new ProcessCluster().add(...IDS);
+          const commandOf = installRolling(cluster, kind, RELEASED ?? '');
+          const start = (id: string, build: string) => cluster.start(id, commandOf(id, build, mode));
+          await Promise.all(IDS.map((id) => start(id, 'old')));
 
-        await using app = connect(calls, cluster.addresses, { timeout: 120_000 });
-        let [writes, isOver] = [0, false];
-        const write = async () => {
-          // The delay limits the write rate, so that a restarted node can catch up on a busy machine.
-          while (!isOver) await Promise.all([app.commands.add(writes++), setTimeout(20)]);
-        };
-        const progress = async (id: string) => {
-          const goal = (await app.client.status()).commitIndex + 200;
-          await until(
-            async () => (await app.client.status(cluster.node(id).address)).appliedIndex > goal,
-            `${id} applies`,
-          );
-        };
-        const deploy = async (id: string, build: string, signal: 'SIGTERM' | 'SIGKILL') => {
-          await cluster.node(id).process?.stop(signal);
-          await start(id, build);
-          await progress(id);
-          await makeLeader(app.client, id as never);
-          await progress(id);
-        };
-        const withKey = () => app.commands.add(-1, { idempotencyKey: 'once' });
-        const version = async () => (await app.client.status()).clusterVersion;
-        const operate = async () => {
-          await progress('n3');
-          expect(await version()).to.be.below(10);
-          await deploy('n1', 'new', 'SIGTERM');
-          expect(await version()).to.equal(10);
-          await withKey();
-          await rejects(app.client.raiseClusterVersion(11), { code: 'CLUSTER_VERSION' });
-          await deploy('n2', 'new', 'SIGKILL');
-          await deploy('n1', 'old', 'SIGKILL');
-          await deploy('n3', 'new', 'SIGTERM');
-          await deploy('n1', 'new', 'SIGTERM');
-          await withKey();
-          // All members have run this build, and the way back is still open.
-          for (const build of ['old', 'new']) await deploy('n3', build, 'SIGTERM');
-          expect(await version()).to.equal(10);
-          await app.client.raiseClusterVersion(11);
-          await deploy('n2', 'new', 'SIGKILL');
-          await withKey();
-        };
-        await Promise.all([operate().finally(() => (isOver = true)), write(), write(), write()]);
+          await using app = connect(calls, cluster.addresses, { timeout: 120_000 });
+          let [writes, isOver] = [0, false];
+          const write = async () => {
+            // The delay limits the write rate, so that a restarted node can catch up on a busy machine.
+            while (!isOver) await Promise.all([app.commands.add(writes++), setTimeout(20)]);
+          };
+          const progress = async (id: string) => {
+            const goal = (await app.client.status()).commitIndex + 200;
+            await until(
+              async () => (await app.client.status(cluster.node(id).address)).appliedIndex > goal,
+              `${id} applies`,
+            );
+          };
+          const deploy = async (id: string, build: string, signal: 'SIGTERM' | 'SIGKILL') => {
+            await cluster.node(id).process?.stop(signal);
+            await start(id, build);
+            await progress(id);
+            await makeLeader(app.client, id as never);
+            await progress(id);
+          };
+          const withKey = () => app.commands.add(-1, { idempotencyKey: 'once' });
+          const version = async () => (await app.client.status()).clusterVersion;
+          const operate = async () => {
+            await progress('n3');
+            expect(await version()).to.be.below(10);
+            await deploy('n1', 'new', 'SIGTERM');
+            expect(await version()).to.equal(10);
+            await withKey();
+            await rejects(app.client.raiseClusterVersion(11), { code: 'CLUSTER_VERSION' });
+            await deploy('n2', 'new', 'SIGKILL');
+            await deploy('n1', 'old', 'SIGKILL');
+            await deploy('n3', 'new', 'SIGTERM');
+            await deploy('n1', 'new', 'SIGTERM');
+            await withKey();
+            // All members have run this build, and the way back is still open.
+            for (const build of ['old', 'new']) await deploy('n3', build, 'SIGTERM');
+            expect(await version()).to.equal(10);
+            await app.client.raiseClusterVersion(11);
+            await deploy('n2', 'new', 'SIGKILL');
+            await withKey();
+          };
+          await Promise.all([operate().finally(() => (isOver = true)), write(), write(), write()]);
 
-        expect(await app.queries.count()).to.equal(writes + 1);
-        for (const id of IDS) {
-          expect(cluster.log(id)).to.not.include('serves no calls');
-          expect(cluster.log(id).includes('docs/comparison.md'), cluster.log(id)).to.equal(kind === 'random');
-        }
-        console.log(`      ${writes} writes`);
-      },
-    );
-});
+          expect(await app.queries.count()).to.equal(writes + 1);
+          for (const id of IDS) {
+            expect(cluster.log(id)).to.not.include('serves no calls');
+            expect(cluster.log(id).includes('docs/comparison.md'), cluster.log(id)).to.equal(kind === 'random');
+          }
+          console.log(`      ${writes} writes`);
+        },
+      );
+  },
+);

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { sqlite } from '@lolraft/app-sqlite';
 import { freePort, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { defineApp, start } from 'lolraft';
+import { classApp, defineApp, jsonCodec, start, typedApp } from 'lolraft';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 
 const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
@@ -155,8 +155,14 @@ describe('raftctl and a declared app', function () {
     }
     const options = { id: 'n1', cluster: 'count', members: { n1: address }, endOnSignals: false, log: () => undefined };
     const [old, recovered] = [path.join(folder, 'old'), path.join(folder, 'recovered')];
-    const first = await start({ ...options, app: new Counter(), folder: old });
-    await first.write(null as never);
+    // The log of this `RaftApp` is that of the class.
+    const withClassLog = () =>
+      typedApp(
+        { apply: () => 1, query: () => 0, install: () => undefined, snapshot: () => expect.fail('no snapshot is due') },
+        jsonCodec<null, number>(),
+      );
+    const first = await start({ ...options, app: withClassLog, folder: old });
+    await first.write(null);
     await first.close();
     const { stdout } = await raftctl('recover', old, '--into', recovered, '--yes-i-know');
     const again = { ...options, folder: recovered, clusterId: /is now cluster ([0-9a-f]+),/.exec(stdout)![1]! };
@@ -165,8 +171,9 @@ describe('raftctl and a declared app', function () {
       throw new Error(await until(() => wrong.raft.status().failure, 'the failure'));
     };
     expect(await wrongStart().catch(String)).to.include('written by a class app');
-    await using node = await start({ ...again, app: new Counter() });
-    expect(await node.write(null as never)).to.equal(2);
+    const afterClass = defineApp({ ...app, previous: classApp(() => new Counter()), migrate: (state) => state });
+    await using node = await start({ ...again, app: afterClass });
+    expect(await node.commands.add()).to.equal(2);
   });
 
   it('compact lets the code drop its previous version', async () => {

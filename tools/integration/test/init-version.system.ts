@@ -33,19 +33,6 @@ describe('an app whose cluster raftctl init has begun at the highest version', f
       expect(await cluster.adopt(await run('n1')).queries.all()).to.deep.equal([1]);
     });
 
-  it('works as a class, also after a restart', async () => {
-    class Sum {
-      state = 0;
-      apply(n: number): number {
-        return (this.state += n);
-      }
-    }
-    const run = (id: string) => start({ ...options(id), app: new Sum(), cluster: 'sum' });
-    expect(await (await create(run)).write(2)).to.equal(2);
-    await cluster.stop('n1');
-    expect(await cluster.adopt(await run('n1')).write(3)).to.equal(5);
-  });
-
   it('works with shards, whose directory has that version too', async () => {
     const counts = defineApp({
       name: 'counts',

@@ -15,11 +15,15 @@ const MAX_BYTES = 10_000_000;
 
 /** A program that starts one node in a new folder, and prints the result of a write. */
 async function program(folder: string): Promise<string> {
-  return `import { start } from 'lolraft';
-    const app = { state: 40, apply(add: number) { return (this.state += add); } };
+  return `import { defineApp, start } from 'lolraft';
+    const app = defineApp({
+      name: 'sum',
+      state: () => ({ sum: 40 }),
+      commands: { add: (state, amount: number) => (state.sum += amount) },
+    });
     const members = { n1: 'ws://127.0.0.1:${await freePort()}' };
     const node = await start({ id: 'n1', cluster: 'sum', members, app, folder: '${folder}' });
-    const sum: number = await node.write(2);
+    const sum: number = await node.commands.add(2);
     process.stdout.write(String(sum));
     await node.close();`;
 }

@@ -14,7 +14,6 @@ export interface BenchModule {
   readonly request: (client: unknown, sequence: number) => unknown;
 }
 
-const CLUSTER = 'bench';
 /** An empty file in the folder of a compiled module whose app is in SQLite. */
 export const SQLITE_MARKER = 'in-sqlite';
 
@@ -24,10 +23,6 @@ function isObject(value: unknown): value is Exports {
 
 function isDeclaredApp(app: unknown): app is lolraft.DeclaredApp {
   return isObject(app) && typeof app['state'] === 'function' && typeof app['version'] === 'number';
-}
-
-function isClassApp(app: unknown): app is lolraft.App {
-  return isObject(app) && typeof app['apply'] === 'function';
 }
 
 /** Imports the output of `compileModule`. @throws {BenchError} if an export is missing or of the wrong kind. */
@@ -42,15 +37,13 @@ export async function loadModule(folder: string): Promise<BenchModule> {
       'INVALID_MODULE',
       `it must export ${what}. Its exports: ${Object.keys(named).join(', ') || 'none'}. See docs/profiling.md.`,
     );
-  if (!isDeclaredApp(app) && !isClassApp(app))
-    throw invalid('"app": the result of defineApp, or an instance of a class app');
+  if (!isDeclaredApp(app)) throw invalid('"app": the result of defineApp');
   if (typeof request !== 'function') throw invalid('"request": a function (client, n) that makes one request');
   if (setup !== undefined && typeof setup !== 'function') throw invalid('"setup" as a function, or not at all');
   return {
-    isInSqlite: isDeclaredApp(app) && 'database' in app.state,
-    start: (options) =>
-      isDeclaredApp(app) ? start({ ...options, app }) : start({ ...options, app, cluster: CLUSTER }),
-    connect: (addresses) => (isDeclaredApp(app) ? connect(app, addresses) : connect(addresses, { cluster: CLUSTER })),
+    isInSqlite: 'database' in app.state,
+    start: (options) => start({ ...options, app }),
+    connect: (addresses) => connect(app, addresses),
     setup: setup as BenchModule['setup'],
     request: request as BenchModule['request'],
   };

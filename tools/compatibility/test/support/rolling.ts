@@ -4,6 +4,10 @@ import { type ProcessCluster, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { defineApp } from 'lolraft';
 import { FIXTURES, ROOT } from '../../src/fixtures.js';
 
+/** The released checkout. The soak builds it, and names its program kvs. */
+const KVS = process.env['LOL_RELEASED_KVS'];
+export const RELEASED = KVS === undefined ? undefined : path.join(KVS, '../../../..');
+
 export const IDS = ['n1', 'n2', 'n3'];
 
 /** For clients of `fixtures/programs/rolling.mjs`. */
@@ -14,12 +18,12 @@ export const calls = defineApp({
   queries: { count: () => 0 },
 });
 
-/** Installs that program for the builds `old` and `new`. The result gives the command line of a node. */
-export function installRolling(cluster: ProcessCluster, kind: string, released: string) {
+/** Installs that program, or another `file`, for the builds `old` and `new`. The result gives the command line of a node. */
+export function installRolling(cluster: ProcessCluster, kind: string, released: string, file = 'rolling.mjs') {
   for (const [build, root] of Object.entries({ old: released, new: ROOT })) {
     mkdirSync(path.join(cluster.folder, build));
     symlinkSync(path.join(root, 'node_modules'), path.join(cluster.folder, build, 'node_modules'));
-    copyFileSync(path.join(FIXTURES, 'programs/rolling.mjs'), path.join(cluster.folder, build, 'main.mjs'));
+    copyFileSync(path.join(FIXTURES, 'programs', file), path.join(cluster.folder, build, 'main.mjs'));
   }
   const members = JSON.stringify(Object.fromEntries(cluster.nodes.map(({ id, address }) => [id, address])));
   const binding = SQLITE_BINDING.startsWith('node:')
