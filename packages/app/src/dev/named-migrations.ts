@@ -1,10 +1,10 @@
-// The development mode for an app that replicates changes. Its migrations are still being written.
+// Named migrations in the development mode, where they are still being written.
 import { complete } from '@lolraft/raft-core/internal';
 import type { NamedMigration } from '../declared-migrations.js';
 import { storeTasks } from '../changes/entry.js';
 import { migrated } from '../changes/migration-log.js';
 import { recordMigrations } from '../changes/record-migrations.js';
-import type { Version } from '../define-app.js';
+import type { Version } from '../version.js';
 import type { Contents } from '../machine/snapshot.js';
 import type { MigrationRecord } from '../state/database.js';
 import { withChecksum } from '../changes/plan.js';
