@@ -52,7 +52,9 @@ for (const release of releases('archives'))
         const { clusters } = await verifyHistories(cluster, service);
         // The restart brings a second backup, unless the first is of a log of changes and records the same app build.
         const recordsBuild = name.startsWith('ledger-changes') && release !== '1e64c76';
-        if (!service.isSharded) expect(clusters.at(-1)?.backups).to.have.length(recordsBuild ? 1 : 2);
+        // The way from a class to a log of changes brings two more.
+        const backups = (recordsBuild ? 1 : 2) + (name === 'class-app' ? 2 : 0);
+        if (!service.isSharded) expect(clusters.at(-1)?.backups).to.have.length(backups);
         await restore();
         expect(await service.contents(restored))
           .to.equal(contents)

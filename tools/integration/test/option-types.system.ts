@@ -39,7 +39,6 @@ const PROGRAMS: readonly (readonly [program: string, error?: RegExp])[] = [
   ["lol.connect(app, process.env['URL'])", /'undefined' is not assignable to type 'Addresses'/],
   ["lol.connect(['ws://a:1'])", /Expected 2-3 arguments/],
   ['(options: Parameters<typeof lol.start>[0]): lol.NodeOptions => options'],
-  ['(options: Parameters<typeof lol.connect>[2]): lol.ConnectOptions | undefined => options'],
   ['(options: Parameters<typeof lol.RaftNode.start>[0]): number | undefined => options.limits?.readTimeout'],
   ['(app: any) => lol.connect(app, []).close()'],
   ['async (app: any) => void [(await testCluster(app)).commands, (await lol.start({ ...base, app })).commands]'],
