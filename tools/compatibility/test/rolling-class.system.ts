@@ -15,7 +15,7 @@ const bank = defineApp({
 
 (RELEASED === undefined ? describe.skip : describe)('a class app of the released build', () => {
   for (const isRolling of [true, false])
-    it(`keeps each write, and logs changes after ${isRolling ? 'a rolling restart' : 'a crash of all nodes'}`, async () => {
+    it(`loses no write in ${isRolling ? 'a rolling restart' : 'a crash of all nodes'}`, async () => {
       await using cluster = await new ProcessCluster().add(...IDS);
       const commandOf = installRolling(cluster, 'memory', RELEASED ?? '', 'rolling-class.mjs');
       const startAll = (build: 'old' | 'new', ids = IDS) =>

@@ -7,7 +7,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 import { hostClass } from './hosted.js';
 
 /**
- * A class app of a release before 0.5.0 as the `previous` of a declared app, whose `migrate` gets a copy of its `state`.
+ * A class app from before 0.5.0 as the `previous` of a declared app, whose `migrate` gets a copy of its `state`.
  * A class that makes its own snapshots needs `snapshot()`, and a getter `state` that returns all of its data.
  * @param create returns a new instance of the class, unchanged.
  * @throws {InvalidArgumentError}

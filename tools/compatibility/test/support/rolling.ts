@@ -18,7 +18,7 @@ export const calls = defineApp({
   queries: { count: () => 0 },
 });
 
-/** Installs that program, or another `file`, for the builds `old` and `new`. The result gives the command line of a node. */
+/** Installs that program or `file` for the builds `old` and `new`. Returns the command line of a node. */
 export function installRolling(cluster: ProcessCluster, kind: string, released: string, file = 'rolling.mjs') {
   for (const [build, root] of Object.entries({ old: released, new: ROOT })) {
     mkdirSync(path.join(cluster.folder, build));
