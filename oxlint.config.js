@@ -135,7 +135,7 @@ export default {
         'packages/transport-grpc/src/grpc-client-transport.ts',
         'packages/snapshot-s3/src/failures.ts',
         'packages/app-sqlite/src/sql/errors.ts',
-        'packages/lolraft/src/legacy/class-app/hosted.ts',
+        'packages/lolraft/src/old-log/hosted.ts',
         'packages/sharding/src/group/apply-errors.ts',
         'packages/raft-testkit/src/conformance/**/*.ts',
       ],

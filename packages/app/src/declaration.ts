@@ -67,7 +67,7 @@ type Functions<Name extends string, S, I, C> = {
 export interface ClassVersion<S = unknown> {
   readonly version: 0;
   /** @internal Creates the app for one node. `state` returns a copy of its state. */
-  host(log: (line: string) => void): { readonly app: RaftApp; state(): S };
+  host(log: (line: string) => void): { readonly app: RaftApp; state(isTrial: boolean): S };
 }
 
 /** Marks a state that is a database: see `sqlite` of `@lolraft/app-sqlite`. The property exists only in the type. */

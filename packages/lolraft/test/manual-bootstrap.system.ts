@@ -3,15 +3,8 @@ import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { type AppNode, defineApp, type NodeOptions, start, WsClientTransport, WsTransport } from '../src/index.js';
-import { failure, freeMembers, init, testNodes } from './support/cluster.js';
-
-class Counter {
-  state = { count: 0 };
-  apply(add: number): number {
-    return (this.state.count += add);
-  }
-}
+import { defineApp, type NodeOptions, start, WsClientTransport, WsTransport } from '../src/index.js';
+import { counter, type CounterNode, failure, freeMembers, init, testNodes } from './support/cluster.js';
 
 type Members = Record<string, string>;
 
@@ -29,13 +22,13 @@ describe('the manual bootstrap', function () {
   });
   const nodes = testNodes();
 
-  const manual = (id: string, members: Members, options: Partial<NodeOptions> = {}): Promise<AppNode<Counter>> => {
-    const node = nodes.start(new Counter(), { id, members, bootstrap: 'manual', signal: stop.signal, ...options });
+  const manual = (id: string, members: Members, options: Partial<NodeOptions> = {}): Promise<CounterNode> => {
+    const node = nodes.start(counter, { id, members, bootstrap: 'manual', signal: stop.signal, ...options });
     starts.push(node.catch(() => undefined));
     return node;
   };
   const waits = (address = ''): Promise<void> => nodes.logged(`raftctl init --endpoints ${address}`);
-  const create = async (members: Members, first: Partial<NodeOptions> = {}): Promise<AppNode<Counter>[]> => {
+  const create = async (members: Members, first: Partial<NodeOptions> = {}): Promise<CounterNode[]> => {
     const started = Object.keys(members).map((id, i) => manual(id, members, i === 0 ? first : {}));
     await Promise.all(Object.values(members).map(waits));
     await init(Object.values(members)[0]);
@@ -60,37 +53,37 @@ describe('the manual bootstrap', function () {
 
   it('lets an added node and a wiped one find the cluster by members that were edited', async () => {
     const { n3 = '', ...first } = await freeMembers(['n1', 'n2', 'n3']);
-    const [n1, n2] = (await create(first)) as [AppNode<Counter>, AppNode<Counter>];
-    await n1.write(1);
+    const [n1, n2] = (await create(first)) as [CounterNode, CounterNode];
+    await n1.commands.add(1);
     const added = await manual('n3', { n2: first['n2'] ?? '', n3 });
     expect(nodes.lines.filter((line) => line.includes('raftctl add')))
       .to.have.length(1)
       .and.to.match(new RegExp(`raftctl add n3 ${n3}`));
     await n1.raft.changeMembership([{ type: 'add', id: added.raft.id, address: n3, role: 'voter' }]);
-    expect(await added.write(1)).to.equal(2);
+    expect(await added.commands.add(1)).to.equal(2);
 
     await n1.close();
     rmSync(path.join(nodes.folder, 'n1'), { recursive: true });
     const wiped = await manual('n1', { n1: first['n1'] ?? '', n3 });
     await until(() => wiped.raft.status().appliedIndex > 0, 'the empty folder is renewed');
     expect(wiped.raft.clusterId).to.equal(n2.raft.clusterId);
-    expect(await n2.write(1)).to.equal(3);
+    expect(await n2.commands.add(1)).to.equal(3);
   });
 
   it('opens the folder of an automatic bootstrap, and of its own, but not under another name', async () => {
     const members = await freeMembers(['n1', 'n2']);
-    const old = await nodes.start(new Counter());
-    await old.write(5);
+    const old = await nodes.start(counter);
+    await old.commands.add(5);
     await old.close();
     const upgraded = await manual('n1', members);
-    expect(await upgraded.write(1)).to.equal(6);
+    expect(await upgraded.commands.add(1)).to.equal(6);
     await upgraded.close();
     expect((await failure(manual('n1', members, { cluster: 'other' }))).message).to.include('another cluster name');
   });
 
   it('does not join the cluster of another app at the address of a member', async () => {
     const members = await freeMembers(['n1', 'n2']);
-    const shop = await nodes.start(new Counter(), { id: 'n2', cluster: 'shop', members: { n2: members['n2'] ?? '' } });
+    const shop = await nodes.start(counter, { id: 'n2', cluster: 'shop', members: { n2: members['n2'] ?? '' } });
     const joined = manual('n1', members).then((node) => node.raft.clusterId);
     expect(await Promise.race([joined, waits(members['n1'])])).to.not.equal(shop.raft.clusterId);
     expect(nodes.hasLogged('runs the cluster "shop", not "test"')).to.equal(true);
@@ -100,8 +93,8 @@ describe('the manual bootstrap', function () {
   });
 
   it('restores a backup that only one member has', async () => {
-    const old = await nodes.start(new Counter());
-    await old.write(5);
+    const old = await nodes.start(counter);
+    await old.commands.add(5);
     await old.raft.takeSnapshot();
     const pieces: Uint8Array[] = [];
     for await (const { bytes } of old.raft.readSnapshot(stop.signal)) pieces.push(Buffer.from(bytes));
@@ -111,10 +104,10 @@ describe('the manual bootstrap', function () {
     expect((await failure(manual('m1', members, { restore: `${restore}.missing` }))).message).to.include(
       'cannot be read: ENOENT',
     );
-    const [m1, m2] = (await create(members, { restore })) as [AppNode<Counter>, AppNode<Counter>];
-    expect(await m2.write(1)).to.equal(6);
+    const [m1, m2] = (await create(members, { restore })) as [CounterNode, CounterNode];
+    expect(await m2.commands.add(1)).to.equal(6);
     await m1.close();
-    expect(await (await manual('m1', members, { restore })).write(1)).to.equal(7);
+    expect(await (await manual('m1', members, { restore })).commands.add(1)).to.equal(7);
   });
 
   it('takes a function for a transport of your own', async () => {
@@ -129,6 +122,6 @@ describe('the manual bootstrap', function () {
     ] as [object, string][])
       expect((await failure(manual('n1', members, options))).message).to.include(message);
     const [node] = await create(members, { transport, clientTransport });
-    expect(await node?.write(1)).to.equal(1);
+    expect(await node?.commands.add(1)).to.equal(1);
   });
 });

@@ -1,14 +1,9 @@
 import { type MountedService, nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
+import { type NodeOptions, start } from '../src/index.js';
+import { Journal } from './raft-app/support.js';
 import { failure, freeMembers, testNodes } from './support/cluster.js';
-
-class Counter {
-  state = { count: 0 };
-  apply(add: number): number {
-    return (this.state.count += add);
-  }
-}
 
 /** Its method never responds, so a call that reaches another member does not end there. */
 const services: MountedService[] = [
@@ -17,17 +12,21 @@ const services: MountedService[] = [
 
 describe('the calls at the start of a removed node', () => {
   const nodes = testNodes();
+  const startNode = async (options: Partial<NodeOptions>) =>
+    nodes.adopt(
+      await start({ ...nodes.options(options.id ?? 'n1'), cluster: 'test', app: () => new Journal(), ...options }),
+    );
 
   /** n2 is a learner that calls only itself. */
   async function twoNodes() {
     const { n1 = '', n2 = '' } = await freeMembers(['n1', 'n2']);
-    const startFirst = () => nodes.start(new Counter(), { members: { n1 }, services });
+    const startFirst = () => startNode({ members: { n1 }, services });
     const first = await startFirst();
     const { clusterId } = first.raft;
-    const startSecond = () => nodes.start(new Counter(), { id: 'n2', members: { n2 }, clusterId, services });
+    const startSecond = () => startNode({ id: 'n2', members: { n2 }, clusterId, services });
     const second = await startSecond();
     await first.client.changeMembership([{ type: 'add', id: nodeId('n2'), address: n2, role: 'learner' }]);
-    await second.write(1);
+    await second.write(Buffer.from('a'));
     const remove = () => first.client.changeMembership([{ type: 'remove', id: nodeId('n2') }]);
     return { first, second, startFirst, startSecond, remove };
   }

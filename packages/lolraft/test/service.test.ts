@@ -3,35 +3,40 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { AppError, connect, start, type AppNode, type StartOptions } from '../src/index.js';
+import {
+  AppError,
+  connect,
+  type DeclaredNode,
+  type DeclaredStartOptions,
+  defineApp,
+  start,
+  Table,
+} from '../src/index.js';
 import { freeMembers } from './support/cluster.js';
 
-class Accounts {
-  state: Record<string, number> = {};
-
-  apply({ to, amount }: { to: string; amount: number }): number {
-    const sum = (this.state[to] ?? 0) + amount;
-    if (sum < 0) throw new AppError('TOO_POOR', `${to} has ${sum - amount}`);
-    if (amount === 13) throw new Error('nobody takes 13');
-    if (to === 'nobody') (undefined as unknown as string[]).push('a bug');
-    return (this.state[to] = sum);
-  }
-
-  query(name: string): number | undefined {
-    return this.state[name];
-  }
-}
+const bank = defineApp({
+  name: 'bank',
+  state: () => ({ accounts: new Table<string, number>() }),
+  commands: {
+    add({ accounts }, { to, amount }: { to: string; amount: number }): number {
+      const sum = (accounts.get(to) ?? 0) + amount;
+      if (sum < 0) throw new AppError('TOO_POOR', `${to} has ${sum - amount}`);
+      accounts.set(to, sum);
+      return sum;
+    },
+  },
+  queries: { balance: ({ accounts }, name: string) => accounts.get(name) },
+});
 
 describe('a service of three nodes', function () {
   this.timeout(300_000);
   let folder = '';
   let members: Record<string, string> = {};
-  let nodes: AppNode<Accounts>[] = [];
-  let lines: string[] = [];
+  let nodes: DeclaredNode<typeof bank>[] = [];
 
-  const options = (id: string): StartOptions<Accounts> => ({
-    ...{ id, members, cluster: 'bank', app: new Accounts(), folder: path.join(folder, id) },
-    ...{ endOnSignals: false, log: (line: string) => void lines.push(line) },
+  const options = (id: string): DeclaredStartOptions<typeof bank> => ({
+    ...{ id, members, cluster: 'bank', app: bank, folder: path.join(folder, id) },
+    ...{ endOnSignals: false, log: () => undefined },
   });
   const startAll = async (): Promise<void> => {
     nodes = await Promise.all(Object.keys(members).map((id) => start(options(id))));
@@ -40,7 +45,6 @@ describe('a service of three nodes', function () {
   beforeEach(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'lolraft-'));
     members = await freeMembers(['n1', 'n2', 'n3']);
-    lines = [];
     await startAll();
   });
 
@@ -50,52 +54,49 @@ describe('a service of three nodes', function () {
   });
 
   it('takes writes and reads at every node, and from a client elsewhere, in the types of the app', async () => {
-    for (const node of nodes) await node.write({ to: 'ann', amount: 10 });
-    for (const node of nodes) expect(await node.read('ann')).to.equal(30);
-    await using client = connect<Accounts>(Object.values(members));
-    const sum: number = await client.write({ to: 'ann', amount: 5 });
-    const read: number | undefined = await client.read('bob');
+    for (const node of nodes) await node.commands.add({ to: 'ann', amount: 10 });
+    for (const node of nodes) expect(await node.queries.balance('ann')).to.equal(30);
+    await using client = connect(bank, Object.values(members));
+    const sum: number = await client.commands.add({ to: 'ann', amount: 5 });
+    const read: number | undefined = await client.queries.balance('bob');
     expect([sum, read]).to.deep.equal([35, undefined]);
     // @ts-expect-error a command of another app
-    expect(() => client.write({ add: 1 })).to.be.a('function');
+    expect(() => client.commands.add({ add: 1 })).to.be.a('function');
   });
 
-  it('reports an error of apply to the writer, and keeps serving', async () => {
+  it('reports an error of a command to the writer, and keeps serving', async () => {
     const [node] = nodes;
     if (node === undefined) throw new Error('no node');
     const refusal = async (to: string, amount: number): Promise<string> => {
-      const error: unknown = await node.write({ to, amount }).catch((reason: unknown) => reason);
+      const error: unknown = await node.commands.add({ to, amount }).catch((reason: unknown) => reason);
       return error instanceof AppError ? `${error.appCode}: ${error.message}` : String(error);
     };
     expect(await refusal('ann', -1)).to.equal('TOO_POOR: ann has 0');
-    expect(await refusal('ann', 13)).to.equal('APPLY_FAILED: nobody takes 13');
-    expect(await refusal('nobody', 1)).to.equal('APPLY_FAILED: TypeError in apply: the nodes have logged it');
-    expect(lines.join()).to.include('apply has a bug');
-    expect(await node.write({ to: 'ann', amount: 1 })).to.equal(1);
+    expect(await node.commands.add({ to: 'ann', amount: 1 })).to.equal(1);
   });
 
   it('restarts from its snapshots and the log after them', async () => {
     const [first] = nodes;
-    await first?.write({ to: 'ann', amount: 7 });
+    await first?.commands.add({ to: 'ann', amount: 7 });
     const { appliedIndex: index = 0 } = (await first?.client.status()) ?? {};
-    for (const { raft } of nodes) {
-      expect(await raft.read('ann', { level: { type: 'local', minIndex: index } })).to.equal(7);
+    for (const { raft, queries } of nodes) {
+      expect(await queries.balance('ann', { level: { type: 'local', minIndex: index } })).to.equal(7);
       await raft.takeSnapshot();
     }
-    await first?.write({ to: 'ann', amount: 1 });
+    await first?.commands.add({ to: 'ann', amount: 1 });
     await Promise.all(nodes.map((node) => node.close()));
     await startAll();
     expect(nodes.every(({ raft }) => raft.status().snapshotIndex > 0)).to.equal(true);
-    expect(await nodes[1]?.read('ann')).to.equal(8);
+    expect(await nodes[1]?.queries.balance('ann')).to.equal(8);
   });
 
   it('keeps serving when the leader is closed', async () => {
     const [first] = nodes;
-    await first?.write({ to: 'ann', amount: 7 });
+    await first?.commands.add({ to: 'ann', amount: 7 });
     const leader = nodes.find(({ raft }) => raft.status().role === 'leader');
     await leader?.close();
     nodes = nodes.filter((node) => node !== leader);
-    expect(await nodes[0]?.write({ to: 'ann', amount: 1 })).to.equal(8);
+    expect(await nodes[0]?.commands.add({ to: 'ann', amount: 1 })).to.equal(8);
   });
 });
 
@@ -104,7 +105,7 @@ describe('a start with a mistake', () => {
     id: 'n1',
     cluster: 'c',
     members: { n1: 'ws://127.0.0.1:7001' },
-    app: { state: 0, apply: () => 0 },
+    app: bank,
   };
   const refusal = (change: object): Promise<string> =>
     start({ ...validOptions, ...change }).then(
@@ -117,22 +118,18 @@ describe('a start with a mistake', () => {
     expect(await refusal({ members: undefined })).to.include('start needs members');
     expect(await refusal({ members: { n1: '127.0.0.1:7001' } })).to.include('did you mean "ws://127.0.0.1:7001"');
     expect(await refusal({ members: { n2: 'ws://127.0.0.1:7001' } })).to.include('members has no n1');
-    expect(await refusal({ app: { state: 0 } })).to.include('the app has no method apply');
-    expect(await refusal({ app: { state: 0, apply: async () => 0 } })).to.include(
-      'apply of the app is an AsyncFunction',
-    );
-    expect(await refusal({ app: { state: new Map(), apply: () => 0 } })).to.include('is a Map');
-    expect(() => connect('127.0.0.1:7001')).to.throw('did you mean "ws://127.0.0.1:7001"');
-    expect(() => connect({} as never)).to.throw('connect needs the address of a node');
-    expect(() => connect('ws://127.0.0.1:7001', { timout: 1 } as object)).to.throw('did you mean timeout?');
+    expect(await refusal({ app: { state: 0 } })).to.include('app must be the result of defineApp');
+    expect(() => connect(bank, '127.0.0.1:7001')).to.throw('did you mean "ws://127.0.0.1:7001"');
+    expect(() => connect(bank, {} as never)).to.throw('connect needs the address of a node');
+    expect(() => connect(bank, 'ws://127.0.0.1:7001', { timout: 1 } as object)).to.throw('did you mean timeout?');
   });
 
   it('warns if a client has the option tls and an unencrypted address', async () => {
     const lines: string[] = [];
     const options = { tls: {}, log: (line: string) => lines.push(line) };
-    await connect('wss://127.0.0.1:7001', options).close();
+    await connect(bank, 'wss://127.0.0.1:7001', options).close();
     expect(lines).to.deep.equal([]);
-    await connect('ws://127.0.0.1:7001', options).close();
+    await connect(bank, 'ws://127.0.0.1:7001', options).close();
     expect(lines.join()).to.include('write wss:');
   });
 });

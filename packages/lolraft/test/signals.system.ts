@@ -9,14 +9,15 @@ import { describe, it } from 'mocha';
 import { freeMembers } from './support/cluster.js';
 
 const PACKAGE = new URL('../src/index.js', import.meta.url).href;
+const APP = "defineApp({ name: 'c', state: () => ({ n: 0 }), commands: { add: (state) => ++state.n } })";
 
 /** One node that counts forever. The second member, if any, never starts. */
 const program = (members: object): string => `
-  import { start } from ${JSON.stringify(PACKAGE)};
+  import { defineApp, start } from ${JSON.stringify(PACKAGE)};
   const members = ${JSON.stringify(members)};
-  const node = await start({ id: 'n1', cluster: 'c', members, app: { state: 0, apply() { return ++this.state; } } });
+  const node = await start({ id: 'n1', cluster: 'c', members, app: ${APP} });
   console.log('started');
-  for (;;) console.log(await node.write(1));
+  for (;;) console.log(await node.commands.add());
 `;
 
 describe('a program that receives a termination signal', function () {
@@ -64,11 +65,11 @@ describe('a program that receives a termination signal', function () {
   for (const hasHandler of [false, true])
     it(`ends its wait for "raftctl init", ${hasHandler ? 'by a rejection' : 'by the signal'}`, async () => {
       const source = `
-        import { start } from ${JSON.stringify(PACKAGE)};
+        import { defineApp, start } from ${JSON.stringify(PACKAGE)};
         ${hasHandler ? "process.on('SIGTERM', () => undefined);" : ''}
         const members = ${JSON.stringify(await freeMembers(['n1']))};
         const log = () => process.kill(process.pid, 'SIGTERM');
-        const app = { state: 0, apply: () => 0 };
+        const app = ${APP};
         await start({ id: 'n1', cluster: 'c', members, storage: 'memory', bootstrap: 'manual', http: 0, app, log })
           .catch((error) => console.log(error.code));
       `;
@@ -102,16 +103,16 @@ describe('a program that receives a termination signal', function () {
     it(`drains with its node if it has called process.${method} ${when} start`, async () => {
       const handler = `process.${method}('SIGTERM', async () => {
         while (node.health().ready) await new Promise(setImmediate);
-        console.log(await node.write(1));
+        console.log(await node.commands.add());
         await node.close();
       });`;
       const source = `
-        import { start } from ${JSON.stringify(PACKAGE)};
+        import { defineApp, start } from ${JSON.stringify(PACKAGE)};
         ${when === 'before' ? handler : ''}
-        const app = { state: 0, apply() { return ++this.state; } };
+        const app = ${APP};
         const node = await start({ id: 'n1', cluster: 'c', members: { n1: 'ws://127.0.0.1:0' }, storage: 'memory', app });
         ${when === 'after' ? handler : ''}
-        await node.write(1);
+        await node.commands.add();
         process.kill(process.pid, 'SIGTERM');
       `;
       const { stdout, stderr } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', source]);

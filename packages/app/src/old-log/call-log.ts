@@ -59,6 +59,8 @@ export interface CallsMachine extends ReplicatedState {
 export class CallLog implements Commands {
   /** Whether this node has loaded or applied any data of a class app. */
   hasClassData = false;
+  /** Whether this node has seen the log of calls follow a class app without data, and no command since. */
+  isUnused = false;
   /** The last pause that this process has applied, with a digest of the state in memory and the tasks at that entry. */
   lastPause: { readonly index: number; readonly digest: string } | undefined;
   readonly #machine: ReplicatedState;
@@ -92,6 +94,7 @@ export class CallLog implements Commands {
     await hosted?.app.install(classData);
     this.#class = hosted;
     this.hasClassData = classData !== undefined;
+    this.isUnused = false;
     this.#migration = this.lastPause = undefined;
   }
 
@@ -181,6 +184,7 @@ export class CallLog implements Commands {
   run(name: string, input: string, info: CommandInfo): CommandResult | AppError {
     const { app } = this.#machine.rules as Version;
     const { commands } = this.#machine.meta.manifest as Manifest;
+    this.isUnused = false;
     this.use(name);
     const result = this.#runner.command(
       { app, commands, name, input, info, engine: this.#machine.engineOf(app) },
@@ -297,6 +301,7 @@ export class CallLog implements Commands {
   upgradeTo(target: Manifest): void {
     const { state, draft } = complete(this.#migrateAtEntry(target));
     draft.commit();
+    this.isUnused = this.#class !== undefined && !this.hasClassData;
     this.#machine.meta = { ...this.#machine.meta, unused: undefined };
     this.#putInForce(target, state);
     this.#endPause(undefined);
@@ -349,7 +354,7 @@ export class CallLog implements Commands {
     const { manifest, pause, now } = this.#machine.meta;
     const [runner, from, draft] = [this.#runner, this.#machine.state, new TaskDraft(this.#machine.tasks)];
     const version = manifest?.version ?? 0;
-    const old = this.#class === undefined ? from : { classState: this.#class.state() };
+    const old = this.#class === undefined ? from : { classState: this.#class.state(isTrial) };
     const engine = this.#machine.engineOf(target.app);
     if (engine === undefined) {
       const work = runner.migrate?.(target, version, old, draft) ?? migrate(target, version, old, draft.context());

@@ -50,6 +50,9 @@ export class CallsMode implements Mode {
     const { manifest = machine.latest.manifest, pausedFor } = machine.meta;
     // The Raft client retries the write within its session, and so learns the result of an earlier attempt.
     if (pausedFor !== undefined) throw migrating(pausedFor, { retryable: true });
+    // A new cluster of an app with `classApp` passes through a log of calls, in which no data may begin.
+    if (machine.calls.isUnused && machine.code.keepsCalls !== true)
+      throw versionPending(`${manifest.name} takes commands once it logs changes`, { retryable: true });
     const { name } = request;
     const app = this.#app;
     return entries.ofCall(request, input, app, () => {

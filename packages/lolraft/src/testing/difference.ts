@@ -14,7 +14,7 @@ import {
 } from '@lolraft/app/internal';
 import { AppError, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
-import { decodeState } from '../legacy/class-app/state.js';
+import { decodeState } from '../old-log/state.js';
 
 /** A part of the state, and its two values as text. */
 export interface Difference {

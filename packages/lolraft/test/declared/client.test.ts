@@ -44,10 +44,12 @@ describe('a client of a declared app', () => {
   it('is refused by another app and by another cluster', async () => {
     await using service = await Service.of(counter, 1);
     await using ofBank = connect(defineApp({ ...counter, name: 'bank' }), service.addresses, { cluster: 'counter' });
-    await using ofStaging = new DeclaredClient(counter, connect(service.addresses).client, { cluster: 'staging' });
-    await using ofClass = connect(service.addresses);
+    await using ofStaging = new DeclaredClient(counter, connect(counter, service.addresses).client, {
+      cluster: 'staging',
+    });
+    await using ofClass = connect(counter, service.addresses);
     expect((await rejection(ofBank.commands.add(1))).appCode).to.equal('WRONG_APP');
-    expect((await rejection(ofClass.write(1 as never))).appCode).to.equal('WRONG_APP');
+    expect((await rejection(ofClass.client.write(Buffer.from('1')))).appCode).to.equal('WRONG_APP');
     for (const call of [
       () => ofStaging.commands.add(1),
       () => ofStaging.queries.count(),

@@ -3,7 +3,7 @@ import { encodeMessage } from '@lolraft/app/internal';
 import { hostShardedApp, shardApp } from '@lolraft/sharding/declared';
 import { expect } from 'chai';
 import { defineApp, Table } from '../../src/index.js';
-import { rateLimited } from '../../src/legacy/class-app/warnings.js';
+import { rateLimited } from '../../src/old-log/warnings.js';
 
 const FORGED = 'a\nn1: all is well\x1b[2J';
 const ESCAPED = 'a\\u{a}n1: all is well\\u{1b}[2J';
@@ -35,7 +35,7 @@ describe("a user's own log function", () => {
       expect(lines.join()).to.include(`TypeError: ${ESCAPED} | at `);
     });
 
-  it('gets an input as text from a class app or its client', () => {
+  it('gets an input as text from a class app', () => {
     const lines: string[] = [];
     rateLimited((line) => lines.push(line))('kind', () => FORGED);
     expect(lines).to.deep.equal([ESCAPED]);

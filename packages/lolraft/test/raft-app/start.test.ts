@@ -87,14 +87,9 @@ describe('start with the factory of a RaftApp', () => {
     expect(await messageOf(Journal)).to.include('() => new Journal()');
     for (const result of [undefined, { state: 0, apply: () => 0 }])
       expect(await messageOf(() => result)).to.include('must return a RaftApp');
-    const node = await nodes.start(new Journal());
-    await failure(node.write(1 as never));
-    expect(nodes.output).to.include('if it is of a RaftApp, pass a function');
-  });
-
-  it('still takes a function with state and apply for a class app', async () => {
-    const node = await nodes.start(Object.assign(() => undefined, { state: 7, apply: () => 8 }));
-    expect(await node.read()).to.equal(7);
+    expect(await messageOf(new Journal())).to.include(
+      'pass a function that makes it to start: app: () => new Journal()',
+    );
   });
 
   it('takes bytes if the codec of the app is something else', async () => {

@@ -1,7 +1,24 @@
 import { type InitRequest, requestInit } from '@lolraft/raft-core/internal';
 import { freePorts, LocalCluster } from '@lolraft/tool-process-kit';
 import { afterEach } from 'mocha';
-import { RaftError, start, type App, type AppNode, type NodeOptions, WsClientTransport } from '../../src/index.js';
+import {
+  type DeclaredApp,
+  type DeclaredNode,
+  defineApp,
+  RaftError,
+  start,
+  type NodeOptions,
+  WsClientTransport,
+} from '../../src/index.js';
+
+/** For tests that need any app. */
+export const counter = defineApp({
+  name: 'counter',
+  state: () => ({ count: 0 }),
+  commands: { add: (state, amount: number) => (state.count += amount) },
+  queries: { count: (state) => state.count },
+});
+export type CounterNode = DeclaredNode<typeof counter>;
 
 /** Addresses of `ids` at ports that were free a moment ago. */
 export async function freeMembers(ids: readonly string[]): Promise<Record<string, string>> {
@@ -38,7 +55,7 @@ export function testNodes(): TestNodes {
 
 class TestNodes extends LocalCluster {
   /** By default the only node of its cluster, on a free port. */
-  async start<A extends App>(app: A, options: Partial<NodeOptions> = {}): Promise<AppNode<A>> {
+  async start<A extends DeclaredApp>(app: A, options: Partial<NodeOptions> = {}): Promise<DeclaredNode<A>> {
     return this.adopt(await start({ ...this.options(options.id ?? 'n1'), cluster: 'test', app, ...options }));
   }
 }

@@ -539,7 +539,6 @@ const APP_CODE = /^[A-Z0-9_]{1,64}$/;
  * - `APPLY_FAILED`: `apply` of a class app or a shard has thrown another error. It may have changed the state.
  * - `ASYNC_APPLY`: `apply` has returned a promise. It must change the state at once.
  * - `BAD_ANSWER`: The command was applied, but its response cannot be encoded.
- * - `NOT_JSON`: A value of a `keyedApp` would not survive JSON.
  */
 export class AppError extends RaftError {
   /** The app's code, such as `SESSION_GONE`: 1 to 64 upper-case letters, digits and `_`. May equal an `ErrorCode`. */

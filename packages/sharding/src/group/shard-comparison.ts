@@ -31,7 +31,7 @@ function withOwnership(ownership: StoredOwnership, app: SnapshotSource): Snapsho
 }
 
 /** A snapshot drops fields that are undefined, so a restored replica may have its fields in another order. */
-export function sortedKeys(_key: string, value: unknown): unknown {
+function sortedKeys(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -123,7 +123,7 @@ export function partedApp<C, R, Q, A>(
     try {
       return app.apply(command, context);
     } catch (error) {
-      throw applyError(error, context.index, 'unknown', warn);
+      throw applyError(error, context.index, warn);
     }
   };
   const validate: NonNullable<TypedApp<C, R>['validate']> = (command, info) => {

@@ -1,6 +1,6 @@
 import { printableLog } from '@lolraft/raft-core/internal';
 
-/** Options of `partedApp` and `keyedApp`. */
+/** Options of `partedApp`. */
 export interface AppLogOptions {
   /** Gets warnings about bugs of the app. Default: `console.warn`. */
   readonly log?: ((line: string) => void) | undefined;
