@@ -8,18 +8,10 @@ import type { Clock } from '../../ports/clock.js';
 import { errorBeforeStart } from '../calls/bounded-call.js';
 import { notApplied } from '../calls/call-errors.js';
 import type { CallerOptions } from '../calls/call-options.js';
+import { countDown } from '../calls/retry-during-changes.js';
 import { waitFor } from '../wait-for.js';
 import type { AddedReplica } from './administration.js';
 import type { GroupDriver } from './group-driver.js';
-
-/** Milliseconds between attempts while another change is under way. */
-const RETRY = { min: 10, max: 500 };
-
-/** The caller's options, with the time that is left at each use. */
-function countDown(clock: Clock, { signal, timeout, credential }: CallerOptions): () => CallerOptions {
-  const start = clock.now();
-  return () => ({ signal, credential, timeout: timeout && timeout - (clock.now() - start) });
-}
 
 /** The leader's side of `RaftGroup.addReplica`. */
 export async function addReplicaAsLeader(
@@ -58,24 +50,4 @@ function confirmLeadership({ reads, failure }: GroupDriver, { signal, timeout }:
   return new Promise((resolve, reject) =>
     reads.read(new Uint8Array(), { signal, timeout }, failure, { readState: () => undefined, resolve, reject }),
   );
-}
-
-/** Repeats `attempt` while another change is under way, until the caller gives up. */
-export async function retryDuringChanges<T>(
-  clock: Clock,
-  caller: CallerOptions,
-  attempt: (remaining: CallerOptions) => Promise<T>,
-): Promise<T> {
-  const remaining = countDown(clock, caller);
-  for (let attempts = 1; ; attempts++) {
-    const ended = errorBeforeStart(remaining());
-    if (ended !== undefined) throw ended;
-    try {
-      return await attempt(remaining());
-    } catch (error) {
-      if (!(error instanceof RaftError) || error.code !== 'CHANGE_IN_PROGRESS') throw error;
-    }
-    const pause = backoff(RETRY, attempts, () => clock.random());
-    await waitFor(clock, Math.min(pause, remaining().timeout ?? pause), caller.signal);
-  }
 }

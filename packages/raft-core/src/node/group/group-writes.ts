@@ -29,7 +29,7 @@ import type { CallContext } from '../../ports/transport.js';
 import { sessionIdAt } from '../../sessions/session-id.js';
 import { sessionPayload } from '../../sessions/session-payload.js';
 import type { Applied } from '../../sessions/session-table.js';
-import { retryDuringChanges } from './add-replica.js';
+import { retryDuringChanges } from '../calls/retry-during-changes.js';
 import type { Applier } from './applier.js';
 import { ApplyWaiters } from './apply-waiters.js';
 import { bounded, errorBeforeStart } from '../calls/bounded-call.js';

@@ -19,7 +19,8 @@ import {
 } from '../../model/service.js';
 import type { CallContext } from '../../ports/transport.js';
 import type { SessionTable } from '../../sessions/session-table.js';
-import { addReplicaAsLeader, retryDuringChanges } from './add-replica.js';
+import { retryDuringChanges } from '../calls/retry-during-changes.js';
+import { addReplicaAsLeader } from './add-replica.js';
 import type {
   AddedReplica,
   AddReplicaOptions,
