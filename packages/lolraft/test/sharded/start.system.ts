@@ -18,7 +18,7 @@ import {
   WsClientTransport,
 } from '../../src/index.js';
 import { freeMembers } from '../support/cluster.js';
-import { bank, sharded, version2 } from './support/bank.js';
+import { bank, released, sharded, version2, withMigration } from './support/bank.js';
 
 type Node = ShardedNode<typeof sharded>;
 
@@ -130,12 +130,30 @@ describe('start of a sharded app', function () {
     await rejects(other.queries.balance('ann'), { code: 'IDENTITY_MISMATCH' });
     await node[Symbol.asyncDispose]();
     await rejects(node.commands.deposit('ann'), { code: 'CLOSED' });
-    expect(nodes.lines, 'one warning for both shards').to.have.length(1);
-    expect(nodes.lines[0]).to.include('the source of readClock reads the clock');
+    expect(nodes.lines).to.deep.equal([]);
   });
 
-  it('reports the shard whose migration fails, and warns that a correction skips the other', async () => {
-    const old = await run('n1', { shards: { replicas: 1, splitAt: ['middle'] } });
+  it('is not ready while a migration fails in one shard, and serves the other', async () => {
+    const old = await run('n1', { shards: { replicas: 1 } });
+    await Promise.all(['ann', 'zoe'].map((owner) => old.commands.deposit(owner)));
+    await old.admin.split('middle');
+    await old.close();
+    const node = await run('n1', { app: withMigration(([owner, n]) => [owner === 'ann' ? 'bob' : owner, 100 * n]) });
+    await until(
+      () => node.health().problems.join().includes('group main: the migration change has failed'),
+      'the report',
+    );
+    expect([node.health().ready, await node.queries.balance('zoe')]).to.deep.equal([false, 100]);
+    await node.close();
+    const corrected = await run('n1', { app: withMigration(([owner, n]) => [owner, 100 * n]) });
+    await ready(corrected);
+    expect(await Promise.all(['ann', 'zoe'].map((owner) => corrected.queries.balance(owner)))).to.deep.equal([
+      100, 100,
+    ]);
+  });
+
+  it('reports the old shard whose migrate fails, and warns that a correction skips the other', async () => {
+    const old = await run('n1', { app: released, shards: { replicas: 1, splitAt: ['middle'] } });
     await Promise.all(['ann', 'zoe'].map((owner) => old.commands.deposit(owner)));
     await until(async () => {
       const { shards, moves } = await old.admin.map();
@@ -307,7 +325,7 @@ describe('start of a sharded app', function () {
       .and.include('the shard key of deposit must be')
       .and.include('the row [7,"a"] of state.notes has no shard key')
       .and.include('the rows of the shard key "ann" would take');
-    await rejects(run('n1', { ...options, app: version2((row) => row) }), /deploy version 2 first/);
+    await rejects(run('n1', { ...options, app: withMigration((row) => row) }), /deploy this build first/);
     await (await run('n1', { folder: options.folder })).commands.deposit('ann');
   });
 
@@ -317,7 +335,9 @@ describe('start of a sharded app', function () {
     // @ts-expect-error: there are many leaders.
     expect(() => node.lead(() => undefined)).to.throw('has no lead');
     await node.close();
-    await rejects(run('n1'), /version 2/);
+    const older = await run('n1');
+    await until(() => older.health().problems.join().includes('version 2 for good'), 'the refusal');
+    await older.close();
     await rejects(run('n1', { restore: 'backup' }), /restore needs a new folder/);
     await rejects(runPlain(), /has shards/);
   });

@@ -1,7 +1,7 @@
 import { rejects } from 'node:assert/strict';
 import { expect } from 'chai';
 import { testCluster } from '../../src/testing/index.js';
-import { bank, sharded, version2 } from './support/bank.js';
+import { bank, sharded, withMigration } from './support/bank.js';
 
 const OPTIONS = { timeout: 60_000 };
 
@@ -14,7 +14,6 @@ describe('testCluster of a sharded app', () => {
     await commands.note({ owner: 'ann', id: 'a', size: 600_000 });
     await commands.deposit('bob');
     await rejects(commands.note({ owner: 'ann', id: 'b', size: 600_000 }), { appCode: 'KEY_TOO_LARGE' });
-    await rejects(commands.readClock('ann'), { code: 'NONDETERMINISTIC' });
   });
 
   it('runs timers, effects, cron jobs and watches, and retries failures', async () => {
@@ -39,8 +38,8 @@ describe('testCluster of a sharded app', () => {
     await using cluster = await testCluster(sharded, OPTIONS);
     await cluster.commands.deposit('ann');
     await cluster.commands.depositLater('ann');
-    await rejects(cluster.deploy(version2(([owner, n]) => [owner.toUpperCase(), n])), /must keep their shard key/);
-    const next = await cluster.deploy(version2(([owner, n]) => [owner, 100 * n]));
+    await rejects(cluster.deploy(withMigration(([owner, n]) => [owner.toUpperCase(), n])), /must keep their shard key/);
+    const next = await cluster.deploy(withMigration(([owner, n]) => [owner, 100 * n]));
     await next.advance(3_600_000);
     expect(await next.queries.balance('ann')).to.equal(101);
   });

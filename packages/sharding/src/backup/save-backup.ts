@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import { groupId, type SnapshotPart } from '@lolraft/raft-core';
 import { warnOfUnknownOptions, encodeResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
@@ -7,6 +8,11 @@ import { READ_SHARDS_OPTIONS, readShards, type ReadShardsOptions, type ShardSnap
 
 /** The group id that `raftctl snapshot info` shows. */
 const ALL_SHARDS = groupId('all-shards');
+
+interface SaveOptions extends ReadShardsOptions {
+  /** Lowers the cluster version in the header, so that an older build restores the backup. */
+  readonly maxClusterVersion?: number;
+}
 
 /** Bytes of the backup, with the header of the snapshot that they come from. */
 interface Piece {
@@ -19,12 +25,15 @@ interface Piece {
  * that of the parts so far.
  * @throws {RaftError} from the iteration.
  */
-export async function* saveBackup(shards: ShardClient, options: ReadShardsOptions): AsyncGenerator<SnapshotPart, void> {
+export async function* saveBackup(shards: ShardClient, input: SaveOptions): AsyncGenerator<SnapshotPart, void> {
+  const { maxClusterVersion = Infinity, ...options } = input;
   warnOfUnknownOptions('saveBackup', options, READ_SHARDS_OPTIONS);
   const pieces = piecesOf(shards, options);
   try {
     const first = (await pieces.next()).value as Piece;
-    const header = { ...first.header, group: ALL_SHARDS, results: undefined };
+    const clusterVersion = Math.min(first.header.configuration.clusterVersion, maxClusterVersion);
+    const configuration = { ...first.header.configuration, clusterVersion };
+    const header = { ...first.header, group: ALL_SHARDS, results: undefined, configuration };
     async function* state(): AsyncGenerator<Uint8Array, void> {
       yield* [BACKUP_HEAD, first.bytes];
       for await (const { bytes } of pieces) yield bytes;
@@ -52,6 +61,8 @@ async function* piecesOf(shards: ShardClient, { onSaved, ...options }: ReadShard
     headers.set(shard.range.from, shard.header);
   };
   const linked = { ...options, signal: AbortSignal.any([options.signal, end.signal]) };
+  // A capture has several calls at each host, and all listen to it.
+  setMaxListeners(0, linked.signal);
   const reading = captureShards(shards, write, linked)
     .then((isRead) => (isRead ? undefined : readShards(shards, write, linked)))
     .then(() => writer.close())

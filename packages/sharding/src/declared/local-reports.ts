@@ -44,3 +44,8 @@ export function buildOf(app: DeclaredApp): Omit<AppBuild, 'obstacles'> {
   const id = String(hashEncoded(JSON.stringify([manifest, Object.keys(app.queries).sort()]), 0));
   return { id, version: app.version, endsCalls: keepsCalls !== true };
 }
+
+/** See `AppBuild.obstacles`. All groups of a host have found the same, and only those that log calls report it. */
+export function obstaclesOf(shards: Shards): string[] {
+  return shards.find(([, { replica }]) => replica.machine.mode !== 'changes')?.[1].replica.switchObstacles() ?? [];
+}

@@ -60,7 +60,12 @@ export function nodeParts<A extends DeclaredApp>(
   return {
     handle: app.handle,
     cron: app.cron,
-    localReport: () => app.localReport(composed?.ownGroups),
+    localReport() {
+      const report = app.localReport(composed?.ownGroups);
+      const obstacles = composed?.switchObstacles ?? [];
+      if (obstacles.length === 0) return report;
+      return { ...report, switchProblem: `the logs of calls cannot end yet, because ${obstacles.join('; ')}` };
+    },
     pauseWork: app.pauseWork,
     failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup, warn) => joinShards(backup, app, warn),

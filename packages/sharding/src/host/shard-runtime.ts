@@ -42,6 +42,7 @@ import { healthOf, type ServiceHealth } from '../survey/health.js';
 import { ServiceView } from '../survey/service-view.js';
 import { ShardSizes } from '../survey/shard-sizes.js';
 import { surveyHost } from '../survey/survey.js';
+import { RollbackBackups, rollbackService } from '../switch/rollback-backups.js';
 import { ServiceSwitch } from '../switch/service-switch.js';
 import { Conversion, groupsBeforeMap } from './conversion.js';
 import { unconvertedProblem } from '../survey/findings.js';
@@ -143,7 +144,7 @@ export class ShardRuntime implements AsyncDisposable {
       quota: options.quota,
       onTrouble: options.onTrouble,
     });
-    const { holdEffects }: AppWithHooks = options.app;
+    const { holdEffects, describeBuild }: AppWithHooks = options.app;
     const { clock = systemClock() } = options;
     this.services = [
       { ...mapService(this.#reports), isStarting: () => this.#running === undefined },
@@ -161,8 +162,18 @@ export class ShardRuntime implements AsyncDisposable {
         roleOf: (request) => relayedRole(request, this.#started.host.services, this.#apps.values()),
       }),
       ...(holdEffects ? [captureService({ host: () => this.#started.host, clock, holdEffects })] : []),
+      ...(describeBuild ? [this.#rollbackService()] : []),
       ...(options.app.services ?? []),
     ];
+  }
+
+  #rollbackService(): MountedService {
+    const warn = warnings(this.#options);
+    return rollbackService({
+      clientOptions: () => ({ ...this.#started.caller, endpoints: this.#started.endpoints }),
+      store: (backup, signal) => this.#started.host.saveRollbackBackup(backup, signal),
+      log: (line) => warn(line, line),
+    });
   }
 
   /** @internal A readable reason why this host does not follow the map, if it does not. */
@@ -377,7 +388,10 @@ export class ShardRuntime implements AsyncDisposable {
     });
     const groups = new GroupClients(caller);
     const common = { directory, clock, times, ...(onTrouble === undefined ? undefined : { onTrouble }) };
-    const serviceSwitch = build && new ServiceSwitch({ directory, groups, build, saveBackups: async () => undefined });
+    const backups = new RollbackBackups(groups, clock);
+    const saveBackups = backups.save.bind(backups);
+    const onObstacle = (text: string): void => warn(text, `the logs of calls cannot end yet, because ${text}`);
+    const serviceSwitch = build && new ServiceSwitch({ directory, groups, build, saveBackups, onObstacle });
     const coordinator = new MoveCoordinator({
       ...common,
       groups,

@@ -12,7 +12,7 @@ export function switchObstacles(view: ServiceView, version: number): string[] {
 
 function hostObstacles(view: ServiceView, id: string, version: number): readonly string[] {
   const host = view.host(id);
-  if (host === undefined) return [`is down: start it or, if it is gone for good, run "raftctl remove ${id}"`];
+  if (host === undefined) return [`does not respond (if it is gone for good, run "raftctl remove ${id}")`];
   const { app } = host;
   if (app?.endsCalls !== true) return ['runs a release before 0.5.0: upgrade it'];
   if (app.version !== version) return [`runs version ${app.version} of the app, and another host version ${version}`];

@@ -11,7 +11,7 @@
 // Each step depends only on the map and the reports, so another coordinator can take over at any moment.
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { GroupClients } from '../client/group-clients.js';
-import { LAST_VERSION_SINCE } from '../directory/shard-map.js';
+import { LAST_VERSION_SINCE, type ShardMap } from '../directory/shard-map.js';
 import type { AppBuild, ShardLog } from '../survey/reports.js';
 import { ServiceView } from '../survey/service-view.js';
 import { survey } from '../survey/survey.js';
@@ -23,7 +23,9 @@ export interface ServiceSwitchDeps {
   /** That of this host. */
   readonly build: () => AppBuild;
   /** Rule 2. Resolves with what the switch waits for, if no host has a backup. @throws {RaftError} */
-  readonly saveBackups: (view: ServiceView, signal: AbortSignal) => Promise<string | undefined>;
+  readonly saveBackups: (map: ShardMap, signal: AbortSignal) => Promise<string | undefined>;
+  /** Gets each obstacle at each survey. */
+  readonly onObstacle: (obstacle: string) => void;
 }
 
 function logsOf(view: ServiceView): ShardLog[] {
@@ -51,24 +53,22 @@ export class ServiceSwitch {
     if (!isDue) this.obstacles = [];
     if (!isDue || !build().endsCalls) return false;
     const { version } = build();
-    if (!this.#isAgreed(known, version)) return false;
-    const problem = hasChanges ? undefined : await saveBackups(known, signal);
-    if (problem !== undefined) {
-      this.obstacles = [problem];
-      return false;
-    }
+    if (!this.#isFree(switchObstacles(known, version))) return false;
+    const problem = hasChanges ? undefined : await saveBackups(known.map, signal);
+    if (signal.aborted || !this.#isFree(problem === undefined ? [] : [problem])) return false;
     const map = await directory.read();
     const view = new ServiceView(map, await survey(map, groups));
-    if (signal.aborted || !this.#isAgreed(view, version)) return false;
+    if (signal.aborted || !this.#isFree(switchObstacles(view, version))) return false;
     await this.#raise(view);
     const isFinal = map.lastVersion?.version === version;
     await directory.change({ type: 'lastVersion', version, isFinal, expected: map.epoch });
     return true;
   }
 
-  #isAgreed(view: ServiceView, version: number): boolean {
-    this.obstacles = switchObstacles(view, version);
-    return this.obstacles.length === 0;
+  #isFree(obstacles: readonly string[]): boolean {
+    this.obstacles = obstacles;
+    for (const obstacle of obstacles) this.#deps.onObstacle(obstacle);
+    return obstacles.length === 0;
   }
 
   /** Rule 3. A group without a leader is raised after a later survey. */

@@ -18,7 +18,7 @@ import {
   type ShardMap,
 } from '../../src/index.js';
 import { saveBackup } from '../../src/backup/save-backup.js';
-import { sharded1, version2 } from '../declared/support/bank.js';
+import { inCents, sharded1 } from '../declared/support/bank.js';
 import { DeclaredService } from '../declared/support/service.js';
 import { mapApp, mapCodec } from '../support/map-app.js';
 import { MapService } from '../support/service.js';
@@ -288,7 +288,7 @@ describe('the backup of a sharded service', function () {
     });
   });
 
-  it('keeps the rows, timers and effects of a declared app, also for its next version', async () => {
+  it('keeps the rows, timers and effects of a declared app, also for a build that migrates them', async () => {
     await using old = await new DeclaredService().deploy(sharded1);
     const writer = old.connect(sharded1);
     await old.admin.split('m');
@@ -311,10 +311,10 @@ describe('the backup of a sharded service', function () {
     for (const owner of KEYS) expect(await client.queries.balance(owner)).to.equal(10);
     expect(await client.commands.cancel({ owner: 'pear', timer })).to.equal(true);
 
-    const next = version2();
+    const next = inCents();
     await using upgraded = new DeclaredService(systemClock());
     for (const id of HOSTS)
       await upgraded.service.start([id], { app: hostShardedApp(next, { log: () => undefined }), restore });
-    expect(await upgraded.connect(next).queries.balance('pear')).to.equal(10);
+    expect(await upgraded.connect(next).queries.balance('pear')).to.equal(1_000);
   });
 });

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { hostShardedApp } from '../../src/declared/index.js';
 import type { ShardMap } from '../../src/index.js';
-import { sharded1, version2 } from '../declared/support/bank.js';
+import { inCents, sharded1 } from '../declared/support/bank.js';
 import { DeclaredService } from '../declared/support/service.js';
 import { save } from '../support/save.js';
 
@@ -45,13 +45,11 @@ describe('a large backup of the shards of a declared app', function () {
     expect(await commands.cancel({ owner: 't0', timer })).to.equal(true);
   });
 
-  it('is migrated by the next version', async () => {
-    const next = version2();
+  it('is migrated by the next build', async () => {
+    const next = inCents();
     await using cluster = new DeclaredService(systemClock(), ['h1']);
     await cluster.service.start(['h1'], { app: hostShardedApp(next, { log: () => undefined }), restore });
     const { queries } = cluster.connect(next);
-    // The next version lacks the effect that is pending in the first shard, so that one keeps its version.
-    expect(await queries.balance('a0')).to.equal(10);
-    for (const owner of ['m0', 't0']) expect(await queries.cents(owner)).to.equal(1_000);
+    for (const owner of ['a0', 'm0', 't0']) expect(await queries.balance(owner)).to.equal(1_000);
   });
 });

@@ -2,13 +2,13 @@ import { systemClock } from '@lolraft/raft-core';
 import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { hostShardedApp } from '../../src/declared/index.js';
-import { sharded1, version2 } from '../declared/support/bank.js';
+import { released, sharded1, version2 } from '../declared/support/bank.js';
 import { DeclaredService } from '../declared/support/service.js';
 import { save } from '../support/save.js';
 
 const HOSTS = ['h1', 'h2', 'h3'];
 
-describe('a backup of shards whose migration has failed in some', function () {
+describe('an old backup of shards whose migration has failed in some', function () {
   this.timeout(120_000);
   const owners = ['apple', 'fig', 'melon', 'pear'];
 
@@ -22,7 +22,7 @@ describe('a backup of shards whose migration has failed in some', function () {
         return [owner, { cents: 100 * balance }];
       });
       const migrated = owners.filter((owner) => !failing.includes(owner));
-      await using old = await new DeclaredService(systemClock()).deploy(sharded1);
+      await using old = await new DeclaredService(systemClock()).deploy(released(sharded1));
       const { commands } = old.connect(sharded1);
       for (const owner of owners) {
         await commands.deposit({ owner, amount: 5 }, { idempotencyKey: 'first' });
@@ -31,7 +31,7 @@ describe('a backup of shards whose migration has failed in some', function () {
       // A piece of a move ends here, before a row that fails.
       await commands.note({ owner: 'mango', id: 1, value: 'x'.repeat(300_000) });
       for (const key of 'fmp') await old.admin.split(key);
-      await old.deploy(next);
+      await old.deploy(released(next));
       for (const owner of migrated) await old.connect(next).queries.cents(owner);
       const restore = await save(old.service.client);
 
@@ -49,7 +49,7 @@ describe('a backup of shards whose migration has failed in some', function () {
         expect([read, written, repeated], owner).to.deep.equal([5, 5, 5]);
       };
       await Promise.all(owners.map(use));
-      await cluster.service.untilMap('it is split', ({ cuts, moves }) => cuts?.length === 0 && moves.length === 0);
+      await cluster.service.untilMap('it is split', ({ isRestoring }) => isRestoring === undefined);
       expect(await client.status()).to.include({ timers: 4, version: 1 });
       const groups = () => [...cluster.service.node('h1').host.groups.values()];
       await cluster.service.until(
@@ -58,5 +58,6 @@ describe('a backup of shards whose migration has failed in some', function () {
       );
       await cluster.deploy(version2());
       for (const owner of owners) expect(await client.queries.cents(owner), owner).to.equal(500);
+      await cluster.untilSwitched();
     });
 });

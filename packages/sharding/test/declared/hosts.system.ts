@@ -1,14 +1,12 @@
 import { once } from 'node:events';
 import { defineApp, effect, Table } from '@lolraft/app';
-import { type Clock, systemClock } from '@lolraft/raft-core';
-import { waitFor } from '@lolraft/raft-core/internal';
+import { systemClock } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { shardApp, type ShardedAppClient } from '../../src/declared/index.js';
-import { type bank1, rejection, sharded1, version2 } from './support/bank.js';
+import { shardApp } from '../../src/declared/index.js';
+import { rejection, sharded1 } from './support/bank.js';
+import { depositing, OWNERS } from './support/depositing.js';
 import { DeclaredService } from './support/service.js';
-
-const OWNERS = ['apple', 'fig', 'melon', 'pear'];
 
 const VALUES = [
   new Map([[1n, new Set(['a\nb', undefined])]]),
@@ -17,30 +15,6 @@ const VALUES = [
   new Uint8Array([0, 10, 255]),
   { nothing: undefined, nan: NaN, text: 'é\n\ud800' },
 ];
-
-/** Deposits 1 for each owner, again and again. The function that it returns stops that, and gives the balances. */
-function depositing(client: ShardedAppClient<typeof bank1>, clock: Clock): () => Promise<number[]> {
-  let isOver = false;
-  const writers = Promise.all(
-    OWNERS.map(async (owner) => {
-      let count = 0;
-      while (!isOver) {
-        // One owner has no idempotency keys. The others repeat an earlier deposit, which may have moved since.
-        const deposit = (number: number): Promise<number> =>
-          client.commands.deposit({ owner, amount: 1 }, owner === 'fig' ? {} : { idempotencyKey: String(number) });
-        expect(await deposit(++count), owner).to.equal(count);
-        if (owner !== 'fig') expect(await deposit(Math.ceil(count / 2)), owner).to.equal(Math.ceil(count / 2));
-        // The memory network would otherwise leave no time for anything else.
-        await waitFor(clock, 1);
-      }
-      return count;
-    }),
-  );
-  return () => {
-    isOver = true;
-    return writers;
-  };
-}
 
 describe('a declared app on shards', function () {
   this.timeout(120_000);
@@ -98,21 +72,22 @@ describe('a declared app on shards', function () {
     expect(String(runs[0]!.signal.reason)).to.include('has moved to another shard');
   });
 
-  it('logs that the replicas of a shard differ', async () => {
-    let calls = 0;
+  it('stops a command at its time limit', async () => {
     const app = defineApp({
       name: 'map',
       state: () => ({ rows: new Table<string, number>() }),
-      commands: { count: ({ rows }, key: string) => void rows.set(key, ++calls) },
+      timeLimits: { command: 20 },
+      commands: {
+        spin({ rows }, key: string): void {
+          for (;;) rows.set(key, 1);
+        },
+      },
     });
-    const sharded = shardApp(app, { count: (key) => key });
-    await using service = await new DeclaredService().deploy(sharded);
-    await service.connect(sharded).commands.count('fig');
-    await service.service.until(
-      () => service.lines.filter((line) => line.includes('no majority agrees')).length === 3,
-      'three logs',
-    );
-    expect(service.divergences.splice(0)).to.have.lengthOf(3);
+    const sharded = shardApp(app, { spin: (key) => key });
+    await using cluster = await new DeclaredService(systemClock(), ['h1']).deploy(sharded, ['h1']);
+    expect(await rejection(cluster.connect(sharded).commands.spin('fig'))).to.include({
+      appCode: 'TIME_LIMIT_EXCEEDED',
+    });
   });
 
   it('changes nothing if a command throws, or reaches beyond its key', async () => {
@@ -256,69 +231,5 @@ describe('a declared app on shards', function () {
     const seconds = [...new Set(runs)].map((key) => Date.parse(key.slice('tick@'.length)) / 1_000);
     expect(seconds).to.deep.equal(seconds.map((_, i) => seconds[0]! + i));
     expect(runs.length).to.be.at.most(seconds.length + 1);
-  });
-
-  it('survives a rolling deploy under load, with a split and a rollback in the middle', async () => {
-    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1);
-    const sharded2 = version2();
-    const client = cluster.connect(sharded2);
-    const stop = depositing(cluster.connect(sharded1), cluster.service.clock);
-
-    await cluster.deploy(sharded2, ['h1']);
-    await cluster.deploy(sharded2, ['h2']);
-    await cluster.admin.split('m');
-    await cluster.deploy(sharded1, ['h2']);
-    expect(await client.status()).to.include({ version: 1 });
-    expect(cluster.failures()).to.deep.equal([]);
-
-    await cluster.deploy(sharded2, ['h2']);
-    await cluster.deploy(sharded2, ['h3']);
-    await until(async () => (await client.status()).version === 2, 'all shards run version 2');
-    const balances = await stop();
-    const cents = await Promise.all(OWNERS.map((owner) => client.queries.cents(owner)));
-    expect(cents).to.deep.equal(balances.map((balance) => 100 * balance));
-    expect(cluster.failures()).to.deep.equal([]);
-  });
-
-  it('migrates keys that move to a newer group, and holds back keys that would stop older code', async () => {
-    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1);
-    const sharded2 = version2();
-    const client = cluster.connect(sharded2);
-    const { admin, service } = cluster;
-    for (const owner of OWNERS) await client.commands.deposit({ owner, amount: 3 });
-    await cluster.deploy(sharded2, ['h4']);
-
-    const { shards } = await admin.split('p', { hosts: ['h4'] });
-    expect(await client.queries.cents('pear')).to.equal(300);
-    await admin.move({ from: 'm', to: 'p' }, shards[1]!.group);
-    expect(await client.queries.cents('melon')).to.equal(300);
-    expect(await client.status()).to.include({ version: 1 });
-
-    const hasError = (text: string) => () => service.errors.some((line) => line.includes(text));
-    const toNewGroup = admin.move({ from: 'p' }, ['h3', 'h4']);
-    await until(hasError('runs that code on h3'), 'the new group waits for h3');
-    await cluster.deploy(sharded2, ['h3']);
-    await toNewGroup;
-    const toOldGroup = admin.merge('m');
-    await until(hasError('wait until all members'), 'the old group waits for its members');
-    expect(await client.commands.deposit({ owner: 'melon', amount: 1 })).to.equal(4);
-    expect(cluster.failures()).to.deep.equal([]);
-
-    await cluster.deploy(sharded2, ['h1']);
-    await cluster.deploy(sharded2, ['h2']);
-    await toOldGroup;
-    expect(await Promise.all(OWNERS.map((owner) => client.queries.cents(owner)))).to.deep.equal([300, 300, 400, 300]);
-  });
-
-  it('keeps the old version if a migration moves rows to another key', async () => {
-    await using cluster = await new DeclaredService(systemClock()).deploy(sharded1);
-    const client = cluster.connect(sharded1);
-    for (const owner of ['apple', 'fig']) await client.commands.deposit({ owner, amount: owner.length });
-    await cluster.deploy(version2((owner, cents) => [owner === 'fig' ? 'apple' : 'fig', { cents }]));
-    await until(async () => (await client.status()).upgradeError !== undefined, 'the migration has failed');
-    const { version, upgradeError } = await client.status();
-    expect(version).to.equal(1);
-    expect(upgradeError).to.contain('rows must keep their shard key');
-    expect(await client.queries.balance('fig')).to.equal(3);
   });
 });

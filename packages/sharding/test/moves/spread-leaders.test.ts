@@ -3,6 +3,8 @@ import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { placeNew, type ShardMap } from '../../src/index.js';
+import { leaderTransfers } from '../../src/reconcile/spread-leaders.js';
+import { declared, mapOf, viewOf } from '../support/reports.js';
 import { MapService } from '../support/service.js';
 
 describe('the leaders of groups', () => {
@@ -11,6 +13,16 @@ describe('the leaders of groups', () => {
     [...service.nodes.get(id)!.host.groups.values()]
       .filter(({ consensusState }) => consensusState.role === 'leader')
       .map((group) => group.id);
+
+  it('stay in shards whose members have different builds', () => {
+    const map = mapOf(3, {}, ['b', 'd', 'f', 'h']);
+    const moved = (idOf: (host: string) => string): string[] =>
+      leaderTransfers(viewOf(map, { change: declared((host) => ({ id: idOf(host) })) }))
+        .map(({ group }) => group)
+        .filter((group) => group !== 'directory');
+    expect(moved(() => 'equal')).not.to.deep.equal([]);
+    expect(moved((host) => (host === 'h1' ? 'new' : 'old'))).to.deep.equal([]);
+  });
 
   it('go from a host that leads most of them to the others, and stay where priorities want them', async () => {
     await using service = new MapService();

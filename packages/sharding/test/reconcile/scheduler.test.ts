@@ -6,7 +6,7 @@ import { DEFAULT_POLICY } from '../../src/directory/policy.js';
 import { conditionsOf } from '../../src/planner/conditions.js';
 import { obstaclesOf, placeNewWith, planAhead, planWith } from '../../src/planner/plan.js';
 import { GIVE_UP_AFTER, Scheduler } from '../../src/reconcile/scheduler.js';
-import { changed, type Facts, finished, mapOf, viewOf } from '../support/reports.js';
+import { changed, declared, type Facts, finished, mapOf, viewOf } from '../support/reports.js';
 
 const { replaceAfter, balanceAfter, mergeAfter, splitBytes } = DEFAULT_POLICY;
 const CUTS = 'b c d e f g h i j'.split(' ');
@@ -131,6 +131,18 @@ describe('the scheduler', () => {
     expect(mergesAt([0, 1, mergeAfter + 1], 0)).to.deep.equal([
       { type: 'move', range: { from: 't', to: undefined }, to: before },
     ]);
+  });
+
+  it('merges no shards of which only one has migrated', () => {
+    const first = mapOf(3);
+    const split = { type: 'split', range: { from: 't' }, to: ['h1', 'h2', 'h3'], expected: first.epoch } as const;
+    const map = finished(changed(first, split));
+    const merges = (shapeOf: (group: string) => string): number => {
+      const scheduler = new Scheduler();
+      const change = declared(undefined, (group) => ({ shape: shapeOf(group), hasCalls: false }));
+      return [0, 1, mergeAfter + 1].flatMap((time) => scheduler.schedule(viewOf(map, { change }), time).changes).length;
+    };
+    expect([merges(() => 'equal'), merges((group) => group)]).to.deep.equal([1, 0]);
   });
 
   it('converges within its rate limit, and places nothing on a dead or full host', () => {

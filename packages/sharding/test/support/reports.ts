@@ -2,7 +2,7 @@ import type { MemberStatus } from '@lolraft/raft-core';
 import { replicaId } from '@lolraft/raft-core/internal';
 import { replicaNumberOf, EMPTY_MAP } from '../../src/directory/shard-map.js';
 import { changeMap, type MapChange, type ShardMap, type ShardPolicy } from '../../src/index.js';
-import type { GroupState, HostReport, ReplicaReport } from '../../src/survey/reports.js';
+import type { AppBuild, GroupState, HostReport, ReplicaReport, ShardLog } from '../../src/survey/reports.js';
 import { ServiceView } from '../../src/survey/service-view.js';
 
 export function changed(map: ShardMap, ...changes: readonly MapChange[]): ShardMap {
@@ -85,4 +85,20 @@ export function viewOf(map: ShardMap, facts: Facts = {}): ServiceView {
     (id) => [id, down.includes(id) ? { failure: 'refused' } : reportOf(id)] as const,
   );
   return new ServiceView(map, Object.fromEntries(reports));
+}
+
+/** A `Facts.change` for a declared app whose hosts are ready to end the logs of calls of version 1. */
+export function declared(
+  ofHost: (host: string) => Partial<AppBuild> = () => ({}),
+  ofGroup: (group: string) => Partial<ShardLog> = () => ({}),
+): (report: HostReport) => HostReport {
+  const logOf = ({ group, leadership }: ReplicaReport): ShardLog | undefined =>
+    group === 'directory'
+      ? undefined
+      : { shape: 'a', version: 1, hasCalls: true, leads: leadership !== undefined, ...ofGroup(group) };
+  return (report) => ({
+    ...report,
+    app: { id: 'a', version: 1, endsCalls: true, obstacles: [], ...ofHost(report.id) },
+    replicas: report.replicas.map((replica) => ({ ...replica, log: logOf(replica) })),
+  });
 }

@@ -1,3 +1,4 @@
+import { asReleased } from '@lolraft/app/internal';
 import { shardApp } from '@lolraft/sharding/declared';
 import { defineApp, effect, Table } from '../../../src/index.js';
 
@@ -42,4 +43,14 @@ export function version2(migrate: (row: [string, number]) => [string, number]) {
     migrate: ({ balances, notes }) => ({ notes, balances: new Table([...balances].map(migrate)) }),
   });
   return shardApp(app, sharded.keys);
+}
+
+/** The app as 0.4.0 has run it: with a log of calls for good. */
+export const released = shardApp(asReleased(bank), sharded.keys);
+
+export function withMigration(migrate: (row: [string, number]) => [string, number]) {
+  const change = (state: ReturnType<typeof bank.state>): void => {
+    state.balances = new Table([...state.balances].map(migrate));
+  };
+  return shardApp(defineApp({ ...bank, migrations: { change } }), sharded.keys);
 }

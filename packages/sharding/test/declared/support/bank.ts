@@ -1,6 +1,7 @@
-import { defineApp, effect, Table } from '@lolraft/app';
+import { type DeclaredApp, defineApp, effect, Table } from '@lolraft/app';
+import { asReleased } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
-import { shardApp } from '../../../src/declared/index.js';
+import { shardApp, type ShardedApp } from '../../../src/declared/index.js';
 
 export interface Account {
   readonly owner: string;
@@ -53,6 +54,22 @@ export const sharded1 = shardApp(bank1, {
   balance: (owner) => owner,
   notes: (owner) => owner,
 });
+
+/** The app as 0.4.0 has run it: with a log of calls for good. */
+export function released<A extends DeclaredApp>({ app, keys }: ShardedApp<A>): ShardedApp<A> {
+  return shardApp(asReleased(app), keys);
+}
+
+export const released1 = asReleased(bank1);
+
+/** A build whose migration multiplies each balance by 100. A row that has it twice, or never, gives another balance. */
+export function inCents(check: (owner: string) => void = () => undefined) {
+  const balances = (balance: number, owner: string): number => {
+    check(owner);
+    return 100 * balance;
+  };
+  return shardApp(defineApp({ ...bank1, migrations: { cents: { rows: { balances } } } }), sharded1.keys);
+}
 
 type Migrate = (owner: string, balance: number) => [string, { cents: number }];
 

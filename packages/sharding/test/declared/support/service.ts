@@ -7,7 +7,7 @@ import {
   type ShardedApp,
   ShardedAppClient,
 } from '../../../src/declared/index.js';
-import { ShardAdmin } from '../../../src/index.js';
+import { ShardAdmin, type ShardHostOptions } from '../../../src/index.js';
 import { MapService } from '../../support/service.js';
 
 /** Hosts of a declared app in one process. By default, three of them bootstrap the service. */
@@ -16,8 +16,13 @@ export class DeclaredService implements AsyncDisposable {
   readonly admin: ShardAdmin;
   /** What the app has logged. */
   readonly lines: string[] = [];
+  /** The code that each host runs. */
+  readonly apps = new Map<string, Pick<HostedShardedApp<DeclaredApp>, 'localReport'>>();
   /** The end of the service fails unless this is empty. */
   readonly divergences: unknown[] = [];
+
+  /** For the hosts that start from now on. */
+  options: Partial<ShardHostOptions> = {};
 
   /** @param clock Pass the system clock to wait for tasks or upgrades: the app runs them in real time. */
   constructor(clock?: Clock, ids?: readonly string[]) {
@@ -39,8 +44,9 @@ export class DeclaredService implements AsyncDisposable {
     await Promise.all(
       ids.map(async (id) => {
         const app = hostShardedApp(sharded, { log: (line) => this.lines.push(line) });
+        this.apps.set(id, app);
         register?.(app);
-        await this.service.start([id], { app, log: (line) => this.lines.push(line) });
+        await this.service.start([id], { ...this.options, app, log: (line) => this.lines.push(line) });
         this.service.nodes.get(id)?.host.events.on('diverged', (event) => this.divergences.push(event));
       }),
     );
@@ -50,6 +56,19 @@ export class DeclaredService implements AsyncDisposable {
 
   connect<A extends DeclaredApp>(sharded: ShardedApp<A>): ShardedAppClient<A> {
     return this.service.use(new ShardedAppClient(sharded, this.#connection()));
+  }
+
+  /** The cluster versions of all replicas. */
+  clusterVersions(): number[] {
+    const groups = this.service.running.flatMap(({ host }) => [...host.groups.values()]);
+    return [...new Set(groups.map((group) => group.status().clusterVersion))].sort();
+  }
+
+  /** Waits until all shards log changes. */
+  async untilSwitched(): Promise<void> {
+    const reports = () => this.service.running.map(({ id }) => this.apps.get(id)?.localReport());
+    await this.service.untilMap('the version is final', ({ lastVersion }) => lastVersion?.isFinal === true);
+    await this.service.until(() => reports().every((report) => report?.switchProblem === undefined), 'the switch');
   }
 
   /** The errors that have stopped a group on a host. */
