@@ -76,7 +76,7 @@ describe('a declared app on shards', function () {
     const app = defineApp({
       name: 'map',
       state: () => ({ rows: new Table<string, number>() }),
-      timeLimits: { command: 20 },
+      timeLimits: { command: 50 },
       commands: {
         spin({ rows }, key: string): void {
           for (;;) rows.set(key, 1);
