@@ -35,7 +35,7 @@ export {
   textOf,
 } from './machine/messages.js';
 export { decodeResult, resultText } from './machine/response.js';
-export { type Contents, readSnapshot, versionOfSnapshot } from './machine/snapshot.js';
+export { type Contents, readSnapshot } from './machine/snapshot.js';
 export { TaskDraft, taskError } from './machine/task-draft.js';
 export { queueOf } from './machine/tasks.js';
 export { fieldsOf, hasSchema, isSameVersion, missingFrom } from './manifest.js';
@@ -76,14 +76,14 @@ export { MAX_FAILURES } from './host/task-reports.js';
 export { assignShardKeys } from './shards/assign-keys.js';
 export { type KeyFunctions, shardKeyOfCall } from './key-functions.js';
 export { ShardReplica } from './shards/shard-replica.js';
-export { checkShardable, hasEffects, refuseLead } from './shards/shard-runner.js';
+export { checkShardable, hasEffects, refuseLead } from './shards/shardable.js';
 export type { Positioned } from './client/own-writes.js';
 export { type ServesWatches, WatchStreams } from './client/watch-streams.js';
 export { watchService } from './live/watch-service.js';
 export { type LimitStatus, limitStatuses } from './machine/limit-usage.js';
 export { type AppReport, combineReports, combineStatus, decodeFailure, type EncodedFailure } from './status.js';
 export { inspectService } from './inspect/inspect-service.js';
-export { type RestorePlan, versionPlan } from './inspect/restore-plan.js';
+export type { RestorePlan } from './inspect/restore-plan.js';
 // For raftctl.
 export { dependsOnState, EntryOutcomes, type EntryOutcome } from './inspect/entry-outcomes.js';
 export { type StoredApp, storedAppOf } from './inspect/stored-app.js';

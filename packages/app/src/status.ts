@@ -13,7 +13,7 @@ export interface AppStatus {
    * is for people, and may be some seconds old.
    */
   readonly switchWaitsFor?: readonly string[];
-  /** The names of the applied migrations, in the order in which they ran. A log of calls has none. */
+  /** The names of the applied migrations, in their order; on shards, those that all have. A log of calls has none. */
   readonly migrations?: readonly string[];
   /** The number of timers that have not fired. */
   readonly timers: number;
@@ -107,6 +107,9 @@ export function combineStatus(a: AppStatus, b: AppStatus): AppStatus {
     ...((a.switchWaitsFor ?? b.switchWaitsFor) && {
       switchWaitsFor: [...new Set([...(a.switchWaitsFor ?? []), ...(b.switchWaitsFor ?? [])])],
     }),
+    ...((a.migrations ?? b.migrations) && {
+      migrations: (a.migrations ?? []).filter((name) => b.migrations?.includes(name)),
+    }),
     timers: a.timers + b.timers,
     effects: a.effects + b.effects,
     failures: a.failures + b.failures,
@@ -114,10 +117,19 @@ export function combineStatus(a: AppStatus, b: AppStatus): AppStatus {
   };
 }
 
+const WORST_FIRST: readonly LastMigration['state'][] = ['conflict', 'failed', 'running', 'pending', 'applied'];
+
 /** The report of several shards together. There must be at least one. */
 export function combineReports(reports: readonly AppReport[]): AppReport {
   const clockProblem = reports.find((report) => report.clockProblem !== undefined)?.clockProblem;
   const switchProblem = reports.find((report) => report.switchProblem !== undefined)?.switchProblem;
+  const waitingTasks = [...new Set(reports.flatMap((report) => report.waitingTasks ?? []))];
+  // The highest count comes last, and so replaces the others of its member.
+  const lacked = reports
+    .flatMap((report) => Object.entries(report.lackedMigrations ?? {}))
+    .sort(([, a], [, b]) => a - b);
+  const builds = reports.flatMap(({ build }) => build ?? []);
+  const build = WORST_FIRST.flatMap((state) => builds.filter(({ lastMigration }) => lastMigration.state === state))[0];
   const uses = reports.flatMap(({ memory }) => memory ?? []);
   // The fullest comes last, and so replaces the others of its name.
   const limits = reports
@@ -131,6 +143,9 @@ export function combineReports(reports: readonly AppReport[]): AppReport {
     // The groups of a host share its heap.
     ...(uses.length > 0 && { memory: uses.reduce((sum, { used }) => ({ ...sum, used: sum.used + used })) }),
     ...(limits.length > 0 && { limits: Object.fromEntries(limits) }),
+    ...(waitingTasks.length > 0 && { waitingTasks }),
+    ...(lacked.length > 0 && { lackedMigrations: Object.fromEntries(lacked) }),
+    ...(build !== undefined && { build }),
     ...(clockProblem !== undefined && { clockProblem }),
     ...(switchProblem !== undefined && { switchProblem }),
   };

@@ -49,6 +49,7 @@ import { START } from './lists/node/start.js';
 import { CHECKPOINTS } from './lists/node/checkpoints.js';
 import { ERASURE } from './lists/node/erasure.js';
 import { SNAPSHOTS } from './lists/node/snapshots.js';
+import { DECLARED_SHARDS } from './lists/shards/declared.js';
 import { RECONCILER } from './lists/shards/reconciler.js';
 import { SHARDING } from './lists/shards/sharding.js';
 import { RESTORED_APPS } from './lists/apps/restored.js';
@@ -73,6 +74,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...GROUPS,
   ...SHARDING,
   ...RECONCILER,
+  ...DECLARED_SHARDS,
   ...REST,
   ...FORWARDING,
   ...MEMBERSHIP,

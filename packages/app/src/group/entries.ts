@@ -142,10 +142,10 @@ export class Entries {
     throw versionPending(lacking);
   }
 
-  #idempotency({ idempotencyKey, name }: Request, input: string): Idempotency | undefined {
+  #idempotency({ idempotencyKey, name, key = '' }: Request, input: string): Idempotency | undefined {
     if (idempotencyKey === undefined) return undefined;
     try {
-      return this.#hashed(idempotencyKey, name, input);
+      return this.#hashed(idempotencyKey, name, input, key);
     } catch (error) {
       throw callerError(error, 'COMMAND_FAILED');
     }
@@ -155,14 +155,14 @@ export class Entries {
    * The log has a hash of the input, which would confirm a guessed password. So that of a private input is salted with
    * the key, which the log does not have.
    */
-  #hashed(key: string, name: string, input: string): Idempotency {
+  #hashed(key: string, name: string, input: string, shardKey: string): Idempotency {
     const { machine } = this.#deps;
     const hash = (isSalted: boolean): Idempotency => {
       const salt = isSalted ? createHash('sha256').update(`salt ${key}`).digest('hex') : '';
       return idempotencyOf(key, name + salt, input, machine.latest.app.idempotency);
     };
     const own = hash(this.#isPrivate(name));
-    const stored = machine.tasks.record('', own.id);
+    const stored = machine.tasks.record(shardKey, own.id);
     if (stored?.kind !== 'result' || stored.call === own.call) return own;
     // The build that ran the first call may have had other private inputs.
     const other = hash(!this.#isPrivate(name));

@@ -250,10 +250,3 @@ export async function metaOfSnapshot(pieces: AsyncIterable<Uint8Array>): Promise
     return isMessage(bytes) ? decodeMessage<Header>(bytes).header : undefined;
   return undefined;
 }
-
-/** The version of the app that is in force in a snapshot. It reads to the end, so an error of the source shows. */
-export async function versionOfSnapshot(pieces: AsyncIterable<Uint8Array>): Promise<number | undefined> {
-  let meta: Meta | undefined;
-  for await (const bytes of splitLines(pieces)) meta ??= decodeMessage<Header>(bytes).header;
-  return meta?.manifest?.version;
-}

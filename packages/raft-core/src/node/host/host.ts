@@ -49,6 +49,8 @@ import type { PendingWrite } from '../disk/pending-write.js';
 import { ReplicaStorage } from '../disk/replica-storage.js';
 import { restoreDigest, type RestoreSource } from '../bootstrap/restore.js';
 import { Service } from '../calls/service.js';
+import { noSnapshots } from '../calls/call-errors.js';
+import { saveServiceBackup, serviceOwnerOf } from '../snapshots/rollback-backup.js';
 import { Semaphore } from '../snapshots/transfer/semaphore.js';
 import { type RemovalTimes, Revocations } from './revocations.js';
 import { CurrentMembers, type HostCheck } from './current-members.js';
@@ -707,6 +709,16 @@ export class RaftHost {
   /** @internal Without a snapshot store, no log is ever compacted. */
   get hasSnapshotStore(): boolean {
     return this.#snapshots !== undefined;
+  }
+
+  /**
+   * @internal Stores a backup of all shards for the release before, in place of an earlier one. An erasure deletes it.
+   * @returns where it is, for people. @throws whatever the snapshot store or `backup` throws.
+   */
+  async saveRollbackBackup(backup: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<string> {
+    if (this.#snapshots === undefined) throw noSnapshots();
+    const owner = serviceOwnerOf({ cluster: this.clusterId, node: this.id });
+    return saveServiceBackup({ store: this.#snapshots, clock: this.#clock, owner }, backup, signal);
   }
 
   /** @internal The services that are mounted. */

@@ -15,7 +15,7 @@ import type { Job } from './job.js';
 import { SnapshotExporter } from './durable/snapshot-exporter.js';
 import { activeDurableState } from './durable/begin-checkpoint.js';
 import { WriteThrottle } from './durable/write-throttle.js';
-import { rollbackOwnerOf, saveRollbackBackup } from './rollback-backup.js';
+import { rollbackOwnerOf, serviceOwnerOf, saveRollbackBackup } from './rollback-backup.js';
 import { SnapshotInstaller } from './snapshot-installer.js';
 import { SnapshotRetention } from './snapshot-retention.js';
 import { SnapshotReceiver } from './transfer/snapshot-receiver.js';
@@ -283,9 +283,11 @@ export class GroupSnapshots {
 
   /** @throws {RaftError} if the store fails. */
   dropRollbackBackup(): Promise<void> {
-    return this.#inTurn(() => {
+    return this.#inTurn(async () => {
+      const { store, owner } = this.#deps;
       this.#rollbackIndex = undefined;
-      return dropSavedStates(this.#deps.store, rollbackOwnerOf(this.#deps.owner));
+      await dropSavedStates(store, rollbackOwnerOf(owner));
+      await dropSavedStates(store, serviceOwnerOf(owner));
     });
   }
 
