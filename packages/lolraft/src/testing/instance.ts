@@ -18,7 +18,7 @@ import {
 import { type AppliedCommand, type CodedApp, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
 import { refuseClassApp } from '../refuse-class-app.js';
 import { isShardedApp } from '../sharded-app/sharded-app.js';
-import { bytesOf, show } from './difference.js';
+import { show } from './difference.js';
 import { AppTestError } from './errors.js';
 import type { UsedCalls } from './deploys/used-calls.js';
 
@@ -29,7 +29,7 @@ const PIECE_BYTES = 16 * 1024;
 export interface Step {
   readonly index: number;
   /** `other` is an entry that runs no code of the app. */
-  readonly kind: 'command' | 'timer' | 'migration' | 'other';
+  readonly kind: 'command' | 'timer' | 'other';
   readonly name: string;
   /** Encoded. */
   readonly input: string;
@@ -53,7 +53,6 @@ export function checkCode(subject: string, code: unknown): void {
 }
 
 export function describeStep({ index, kind, name, input }: Step): string {
-  if (kind === 'migration') return `the migration to ${name}`;
   if (kind === 'other') return `the entry "${name}" at index ${index}`;
   return `the command ${name}(${input === '' ? '' : show(decode(input))})${kind === 'timer' ? ' of a timer' : ''}`;
 }
@@ -79,10 +78,6 @@ export class Instance {
     if (isSharded) this.#shard = new ShardReplica(app, { ...guarded, serves: () => true, held: () => ALL_KEYS });
     this.replica = this.#shard?.replica ?? new Replica(app, guarded);
     this.app = this.#recording(this.replica.app);
-  }
-
-  get replicatesChanges(): boolean {
-    return this.replica.machine.mode === 'changes';
   }
 
   /** An entry with changes lacks a long input, so this records the calls before they are evaluated. */
@@ -138,13 +133,14 @@ export class Instance {
   }
 
   /**
-   * A schema can change without a new version, and no migration then checks the waiting timers and effects.
+   * For a log of calls, whose schemas can change without a new version. No migration then checks
+   * the waiting timers and effects.
    * @throws {AppTestError} `MIGRATION_FAILED`
    */
-  checkTasks(old?: DeclaredApp): void {
+  checkTasks(): void {
     const { latest, rules, tasks } = this.replica.machine;
     try {
-      if (rules === latest) new TaskDraft(tasks).check(latest.app, old, () => true);
+      if (rules === latest) new TaskDraft(tasks).check(latest.app, undefined, () => true);
     } catch (error) {
       throw new AppTestError('MIGRATION_FAILED', `${errorMessage(error)} of a new version`, { cause: error });
     }
@@ -168,17 +164,11 @@ export class Instance {
     return this.replica.machine.snapshot();
   }
 
-  /** The bytes of `state`, whose view is taken at once. */
-  async stateBytes(): Promise<Buffer> {
-    const state = this.state();
-    return bytesOf(state).finally(() => state.release?.());
-  }
-
   #guard<T>(run: () => T): T {
     try {
       return run();
     } catch (error) {
-      if (this.#step === undefined && !this.replicatesChanges) this.#trialError = { error };
+      if (this.#step === undefined && this.replica.machine.mode !== 'changes') this.#trialError = { error };
       else this.thrown = error;
       throw error;
     }
@@ -190,7 +180,6 @@ export class Instance {
     if (entry.type === 'resume' && entry.failure !== undefined)
       this.#loggedFailure = { index, error: entry.failure.error };
     if (entry.type === 'command') return { index, kind: 'command', name: entry.name, input };
-    if (entry.type === 'upgrade') return { index, kind: 'migration', name: `version ${entry.target.version}`, input };
     const timer = entry.type === 'fire' ? this.replica.machine.tasks.get(entry.key ?? '', entry.id) : undefined;
     if (timer !== undefined) return { index, kind: 'timer', name: timer.name, input: timer.input };
     return { index, kind: 'other', name: entry.type, input };

@@ -3,9 +3,10 @@ import { cpSync, mkdirSync, renameSync, rmSync, truncateSync } from 'node:fs';
 import { periodsOf, type Segment } from '@lolraft/node/internal';
 import { nodeId } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
+import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { ArchivedCluster, type Notes, problemOf, reports } from './support.js';
+import { ArchivedCluster, notes, type Notes, problemOf, reports } from './support.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 const compact = (node: Notes): Promise<unknown> => node.raft.host.groups.values().next().value!.compact();
@@ -215,10 +216,10 @@ describe('continuous backup', function () {
     expect(problemOf(node)).to.equal('');
   });
 
-  it('takes few backups in a crash loop', async () => {
+  it('takes few backups in a crash loop on a log of calls', async () => {
     await using cluster = new ArchivedCluster();
     for (let i = 0; i < 12; i++) {
-      const node = await cluster.start();
+      const node = await cluster.start('n1', {}, asReleased(notes));
       await until(() => /^lol_archive_pruning_timestamp_seconds \d/m.test(node.metrics()), 'all that is due');
       await cluster.add(node, 'a');
       await cluster.stop('n1');

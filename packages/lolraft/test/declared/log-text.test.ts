@@ -1,5 +1,5 @@
 import { hostApp } from '@lolraft/app';
-import { encodeMessage } from '@lolraft/app/internal';
+import { asReleased, encodeMessage } from '@lolraft/app/internal';
 import { hostShardedApp, shardApp } from '@lolraft/sharding/declared';
 import { expect } from 'chai';
 import { defineApp, Table } from '../../src/index.js';
@@ -22,9 +22,11 @@ const app = defineApp({
 describe("a user's own log function", () => {
   const header = { type: 'query', app: 'test', cluster: 'test', version: 1, name: 'crash', key: 'a' };
   const request = encodeMessage(header, JSON.stringify(FORGED));
-  const sharded = shardApp(app, { touch: () => 'a', crash: () => 'a' });
+  // Only with a log of calls does an app run a query before a leader has created its state.
+  const released = asReleased(app);
+  const sharded = shardApp(released, { touch: () => 'a', crash: () => 'a' });
   const hosts = {
-    hostApp: (log: (line: string) => void) => hostApp(app, { log }),
+    hostApp: (log: (line: string) => void) => hostApp(released, { log }),
     hostShardedApp: (log: (line: string) => void) => hostShardedApp(sharded, { log })('s1'),
   };
 
