@@ -28,7 +28,7 @@ describe('the second deploy on a log of calls', function () {
     expect(await waiting).to.equal(1);
   });
 
-  it('serves reads while the leader, and then the follower, migrate their rows', async () => {
+  it('serves reads while the leader migrates its rows, and migrates them once on each node', async () => {
     const rows = 400;
     const first = defineReleased({
       name: 'bank',
@@ -51,10 +51,12 @@ describe('the second deploy on a log of calls', function () {
       migrateRows: { rows: slowly },
     });
     await service.deploy(second);
-    const phases = new Set<number>();
-    while ((await service.node.queries.row(undefined, LONG)) === 1)
-      if (calls % rows > 0) phases.add(Math.floor(calls / rows));
-    expect([[...phases], calls]).to.deep.equal([[0, 1], 2 * rows]);
+    let hasReadMeanwhile = false;
+    while ((await service.node.queries.row(undefined, LONG)) === 1) hasReadMeanwhile ||= calls > 0 && calls < rows;
+    expect(hasReadMeanwhile).to.equal(true);
+    for (const node of service.nodes.values())
+      await until(async () => (await node.queries.row(undefined, { level: 'local' })) === 2, `${node.id} migrates`);
+    expect(calls).to.equal(2 * rows);
   });
 
   it('stores the fields apart once they are large', async () => {
@@ -88,11 +90,19 @@ describe('the second deploy on a log of calls', function () {
     expect(await service.node.commands.pay('b')).to.deep.equal({ version: 1, balance: 202 });
     await service.deploy(v1);
     await service.node.commands.pay('c');
-    await until(async () => (await service.node.status()).upgradeError === undefined, 'the end of the error');
     await service.deploy(v2);
     await using bank = connect(v2, service.addresses, LONG);
     expect(await bank.commands.migrated()).to.equal(3);
     expect(await bank.status()).to.include({ version: 2, upgradeError: undefined });
+  });
+
+  it('forgets a failed migration that was rolled back, when the log of calls ends', async () => {
+    await using service = await Service.of(v1, 1);
+    await service.node.commands.pay('a');
+    await service.deploy(defineReleased({ ...v2, previous: v1, migrate: (): never => expect.fail('wrong') }));
+    await until(async () => (await service.node.status()).upgradeError === 'wrong', 'the error');
+    await service.deploy(versions.v1);
+    await until(async () => (await service.node.status()).upgradeError === undefined, 'the end of the error');
   });
 
   it('warns of a migration that is added to the version in force, but not of one that is removed', async () => {
