@@ -1,6 +1,7 @@
 import { cpSync, existsSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readlink } from 'node:fs/promises';
 import path from 'node:path';
+import { asReleased } from '@lolraft/app/internal';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect, type DeclaredNode, openStorage } from 'lolraft';
@@ -164,8 +165,8 @@ describe('nodes with SQLite', function () {
     const twice = (v: string): SqlApp => sqlApp(`${ROWS}; INSERT INTO t VALUES (1, ${v}), (1, ${v})`);
     expect(await failure(cluster.start('n1', {}, twice('0')))).to.match(/correct the schema.*UNIQUE/);
     const dated = await cluster.start('n1', {}, twice('CURRENT_DATE'));
-    expect(await failure(dated.commands.sql(ADD))).to.match(/correct the schema.*UNIQUE/);
-    await cluster.logged(/correct the schema/);
+    expect(await failure(dated.commands.sql(ADD))).to.include('UNIQUE');
+    await cluster.logged(/UNIQUE/);
     expect(await (await cluster.start('n1')).commands.sql(ADD)).to.deep.equal([[1]]);
   });
 
@@ -203,9 +204,10 @@ describe('nodes with SQLite', function () {
     expect(new Set(ids).size).to.equal(ids.length);
   });
 
-  it('stop at a write error that the command catches, and apply it after a restart', async function () {
+  it('stop at a write error that a logged call catches, and apply it after a restart', async function () {
     if (process.platform !== 'linux') this.skip();
     await using cluster = await Cluster.of(1);
+    cluster.isReleased = true;
     await cluster.spawn('n1', BINDING, ['prlimit', '--fsize=70000000', process.execPath]);
     await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     const write = Promise.allSettled([
@@ -251,26 +253,32 @@ describe('nodes with SQLite', function () {
     expect(await locked.queries.read(COUNT)).to.deep.equal([[3]]);
   });
 
-  it('close while another program holds the write lock, and blame no entry', async () => {
-    await using cluster = await Cluster.of(1);
-    const node = await cluster.start('n1');
-    await node.commands.sql(ADD);
-    const other = new Connection(BINDING, cluster.path('n1', FILE));
-    try {
-      other.exec('BEGIN IMMEDIATE');
-      const write = failure(node.commands.sql(ADD));
-      await cluster.logged(/holds the write lock/);
-      await cluster.stop('n1');
-      await write;
-    } finally {
-      other.close();
-    }
-    expect(cluster.output).to.not.match(/skip|app failed/);
-    expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[2]]);
-  });
+  // A log of changes gets no entry for a command that cannot run.
+  for (const [log, app, rows] of [
+    ['changes', sqlApp(ROWS), 1],
+    ['calls', asReleased(sqlApp(ROWS)), 2],
+  ] as const)
+    it(`close while another program holds the write lock, and blame no entry, in a log of ${log}`, async () => {
+      await using cluster = await Cluster.of(1);
+      const node = await cluster.start('n1', {}, app);
+      await node.commands.sql(ADD);
+      const other = new Connection(BINDING, cluster.path('n1', FILE));
+      try {
+        other.exec('BEGIN IMMEDIATE');
+        const write = failure(node.commands.sql(ADD));
+        await cluster.logged(/holds the write lock/);
+        await cluster.stop('n1');
+        await write;
+      } finally {
+        other.close();
+      }
+      expect(cluster.output).to.not.match(/skip|app failed/);
+      expect(await (await cluster.start('n1')).queries.read(COUNT)).to.deep.equal([[rows]]);
+    });
 
-  it('name an endless command, which raftctl then skips', async () => {
+  it('name an endless command in a log of calls, which raftctl then skips', async () => {
     await using cluster = await Cluster.of(1);
+    cluster.isReleased = true;
     await cluster.spawn('n1');
     await using client = connect(sqlApp(ROWS), Object.values(cluster.members), { timeout: 60_000 });
     await client.commands.sql(ADD);

@@ -49,7 +49,7 @@ describe('a development node that is killed', function () {
       let last = 0;
       for (let edit = 0; edit < 2; edit++) {
         const node = run(appAt(edit));
-        await until(() => node.output.split('\n').length > 20 || node.errors !== '', 'results');
+        await until(() => node.output.split('\n').length > 20 || node.child.exitCode !== null, 'results');
         if (edit === 1 && name === 'memory') {
           const second = run(appAt(edit));
           await second.closed;
@@ -57,7 +57,9 @@ describe('a development node that is killed', function () {
         }
         node.child.kill('SIGKILL');
         await node.closed;
-        expect(node.errors).to.equal('');
+        expect(node.errors).to.match(
+          edit === 1 && name === 'memory' ? /^dev: state\.a got its initial value.*\n$/ : /^$/,
+        );
         const results = node.output.trim().split('\n').map(Number);
         // The last command of the killed node may be stored without a result.
         expect(Number(results[0]) - 1000 ** edit - last).to.be.oneOf([0, 1000 ** (edit - 1)]);

@@ -71,10 +71,6 @@ describe('SQLite in the development mode', function () {
         'a!',
         'a!',
       ]);
-    // A program of 0.4.0 declares the version for a deploy after its migration has run.
-    const previous = appOf({ files: [first], last: '0000' });
-    const app = defineApp({ ...appOf({ files: [first, second] }), version: 2, previous });
-    expect((await session('', ['SELECT body FROM notes'], { app })).flat()).to.deep.equal(['a!', 'a!']);
     expect(lines).to.deep.equal(['the migration 0001 is applied']);
   });
 

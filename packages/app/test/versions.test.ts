@@ -134,7 +134,7 @@ describe('code that cannot apply the data stops', () => {
       'pass the declaration of version 1 as previous',
     ],
     ['is another app', v1, defineApp({ ...v1, name: 'shop' }), 'the data belongs to the app bank'],
-    ['has a new field', v1, defineApp({ ...v1, state: withFee }), 'changed without a new version, in settings.fee'],
+    ['has a new field', v1, defineApp({ ...v1, state: withFee }), 'has changed in settings.fee'],
     ['lacks a command', v1, defineApp({ ...v1, commands: { other: () => 1 } }), 'has the commands pay'],
   ];
   for (const [what, inForce, code, message] of cases)

@@ -18,6 +18,8 @@ export function failure(promise: Promise<unknown>): Promise<string> {
 
 /** Nodes with real sockets and files, in this process or in their own. */
 export class Cluster extends LocalCluster {
+  /** Whether the nodes of `spawn` log calls. */
+  isReleased = false;
   readonly #servers = new ProcessCluster();
 
   static async of(count: number): Promise<Cluster> {
@@ -49,7 +51,8 @@ export class Cluster extends LocalCluster {
     restore?: string,
   ): Promise<void> {
     const server = fileURLToPath(new URL('server.js', import.meta.url));
-    const options = { id, members: this.members, folder: this.path(id), sqlite, migrations, restore };
+    const { members, isReleased } = this;
+    const options = { id, members, folder: this.path(id), sqlite, migrations, restore, isReleased };
     const child = await this.#servers.launch(id, [...command, server, JSON.stringify(options)]);
     this.adopt({ id, close: () => child.stop('SIGKILL') });
   }

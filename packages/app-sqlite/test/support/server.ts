@@ -1,12 +1,15 @@
 // A node of `sqlApp(ROWS)`. Its argument is the JSON of the options of `start`.
-// With `migrations` among them, it is a node of `changesApp`.
+// With `migrations` among them, it is a node of `changesApp`. With `isReleased`, it logs calls.
+import { asReleased } from '@lolraft/app/internal';
 import { type NodeOptions, start } from 'lolraft';
 import { changesApp, ROWS, sqlApp } from './app.js';
 
-const { migrations, ...options } = JSON.parse(process.argv[2] ?? '') as NodeOptions & {
+const { migrations, isReleased, ...options } = JSON.parse(process.argv[2] ?? '') as NodeOptions & {
   readonly migrations?: Record<string, string>;
+  readonly isReleased: boolean;
 };
-const node = await start({ ...options, app: migrations === undefined ? sqlApp(ROWS) : changesApp(migrations) });
+const app = migrations === undefined ? sqlApp(ROWS) : changesApp(migrations);
+const node = await start({ ...options, app: isReleased ? asReleased(app) : app });
 console.log('started');
 setInterval(() => {
   if (!node.health().live) console.log('not live');
