@@ -9,7 +9,6 @@ import { newTrial, type Trial, tryMigrations, withEmptyDatabase } from '../sql/t
 import type { Writer } from '../sql/writer.js';
 import { isIndexOnly } from '../steps/index-only.js';
 import { checkNoneIsSkipped } from '../steps/versions.js';
-import type { InitialSchema } from './initial-schema.js';
 import type { LockWait } from './lock-wait.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import { type Commit, OpenTrial } from './open-trial.js';
@@ -23,7 +22,8 @@ interface MigratorDeps {
   readonly machine: EngineMachine;
   readonly store: Store;
   readonly lockWait: LockWait;
-  readonly initialSchema: InitialSchema;
+  /** See `tryInitialSchema`. */
+  readonly isSchemaQuick: boolean;
 }
 
 /** A thread that writes, with its `ThreadData.aborted`. */
@@ -108,12 +108,12 @@ export class Migrator {
 
   /** See `Engine.recordMigrations`. */
   async record(names: readonly string[], { now, seed = '' }: Environment, signal: AbortSignal): Promise<string> {
-    const { module, machine, store, initialSchema } = this.#deps;
-    const trial = newTrial(declarationOf(machine.latest.app), { now, seed }, names);
+    const { module, machine, store, isSchemaQuick } = this.#deps;
+    const trial = newTrial(declarationOf(machine.code.app), { now, seed }, names);
     if (trial.pending.every(({ statements }) => statements.length === 0))
       return JSON.stringify({ now, seed, steps: [] } satisfies RecordedMigrations);
     const run = (writer: Writer): string => tryMigrations(module, writer, trial);
-    if (store.files === undefined || (!machine.usesEngine && initialSchema.isQuick))
+    if (store.files === undefined || (!machine.usesEngine && isSchemaQuick))
       return machine.usesEngine ? run(store.writer) : withEmptyDatabase(module, run);
     try {
       // Without a database, the thread has only an empty one in memory.

@@ -39,7 +39,7 @@ import { preparesMigration } from './open-trial.js';
 import { type DescriptorWait, waitsForDescriptor } from './descriptor-wait.js';
 import { eraseDeleted } from './erase.js';
 import { Evaluation } from './evaluation.js';
-import { InitialSchema } from './initial-schema.js';
+import { tryInitialSchema } from './initial-schema.js';
 import { LockWait } from './lock-wait.js';
 import { Migrator } from './migrator.js';
 import { OPEN_RETRY_INTERVAL } from './open-file.js';
@@ -69,7 +69,6 @@ export class SqliteEngine implements Engine {
   readonly #store: Store;
   readonly #lockWait: LockWait;
   readonly #slowCalls: SlowCalls;
-  readonly #initialSchema: InitialSchema;
   readonly #migrator: Migrator;
   readonly #evaluation: Evaluation;
   /** By index: the digests of the rows that the commands of the last batch have changed. */
@@ -98,19 +97,15 @@ export class SqliteEngine implements Engine {
     if (options.folder !== undefined) threadProgram();
     this.#machine = machine;
     this.#log = options.log;
-    this.#initialSchema = new InitialSchema(module, machine.latest.app);
-    if (options.folder !== undefined) this.#last = declarationOf(machine.latest.app).history?.last;
+    const isSchemaQuick = tryInitialSchema(module, machine.code.app);
+    if (options.folder !== undefined) this.#last = declarationOf(machine.code.app).history?.last;
     this.#slowCalls = new SlowCalls(options.log);
     this.#lockWait = new LockWait(options.log);
     this.#store = new Store(module, options);
     const deps = { module, machine, store: this.#store, lockWait: this.#lockWait, slowCalls: this.#slowCalls };
-    this.#migrator = new Migrator({ ...deps, initialSchema: this.#initialSchema });
+    this.#migrator = new Migrator({ ...deps, isSchemaQuick });
     this.#evaluation = new Evaluation(deps);
     this.durableState = options.folder === undefined ? undefined : this.#port();
-  }
-
-  checkFirstEntry(now: number): void {
-    this.#initialSchema.checkFirstEntry(now);
   }
 
   #port(): DurableState {

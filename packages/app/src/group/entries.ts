@@ -26,7 +26,7 @@ export type FirstEntry = Pick<Stamp, 'init' | 'state' | 'plansInputKeys'>;
 /** What differs between the entries of the modes. */
 export interface EntryRules {
   /** What an entry carries while no version is in force. @throws {AppError} if it could not be applied. */
-  firstEntry?(now: number): FirstEntry | undefined;
+  firstEntry?(): FirstEntry | undefined;
   /** Whether the leader's own entry must wait. */
   delays?(operation: Operation): boolean;
   /** Whether this response to the leader's own entry means that it had no effect, and may be written again. */
@@ -187,7 +187,7 @@ export class Entries {
     const now = this.#deps.date();
     const refusal = this.members.refusal();
     if (refusal !== undefined) throw refusal;
-    const { init, state, plansInputKeys } = this.rules().firstEntry?.(now) ?? {};
+    const { init, state, plansInputKeys } = this.rules().firstEntry?.() ?? {};
     const ordering = operation.type === 'command' || operation.type === 'fire' || undefined;
     // A test cluster has no log time for the app, so that its `advance` expires keys.
     const logTime = this.#needsLogTime(operation) ? (this.#host?.logTime?.() ?? now) : undefined;

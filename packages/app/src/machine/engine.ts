@@ -17,7 +17,6 @@ import type { BackupContents } from './backup.js';
 import type { SqlRows } from './operator-sql.js';
 import type { Meta } from './snapshot.js';
 import type { Tasks } from './tasks.js';
-import type { Manifest } from '../manifest.js';
 
 /** The state during one command or query, in memory or in a database. */
 export interface StateTransaction {
@@ -93,7 +92,8 @@ export interface MigrationStep {
 
 /** The part of the `Machine` that an engine drives and stores. */
 export interface EngineMachine {
-  readonly latest: { readonly app: DeclaredApp; readonly manifest: Manifest };
+  /** The build. */
+  readonly code: { readonly app: DeclaredApp };
   readonly meta: Meta;
   readonly tasks: Tasks;
   /** Whether the version in force has its state in the database. */
@@ -124,8 +124,6 @@ export interface Engine {
   readonly durableState: DurableState | undefined;
   readonly wantsCheckpoint: boolean;
   attach(host: AppHost): void;
-  /** Tries the schema with the date of a cluster's first entry, before the log records it. @throws {AppError} */
-  checkFirstEntry(now: number): void;
   /** Passes the commands to the machine, and stores all that they change. */
   apply(commands: readonly AppliedCommand[]): MaybePromise<Uint8Array[]>;
   /** See `AppComparison.changesOf`. */

@@ -71,10 +71,9 @@ export class CallsMode implements Mode {
     return this.#deps.queries.run(app, request, input, options);
   }
 
-  firstEntry(now: number): FirstEntry | undefined {
-    const { rules, latest, engine } = this.#deps.machine;
+  firstEntry(): FirstEntry | undefined {
+    const { rules, latest } = this.#deps.machine;
     if (rules !== undefined) return undefined;
-    engine?.checkFirstEntry(now);
     if (this.#initialState === undefined) this.#initialState = encodeInitialState(latest.app);
     return { init: latest.manifest, state: this.#initialState, plansInputKeys: true };
   }
