@@ -32,7 +32,6 @@ describe('docs/sqlite.md', function () {
       writeFileSync(path.join(cwd, 'schema.sql'), schemaOf(shop));
       expect(await outputOf('shop')).to.equal('{ changes: 1, lastInsertRowid: 42 }');
       expect(await outputOf('use')).to.equal(OUTPUT_OF_USE);
-      expect(await outputOf('migrate')).to.equal("[ { name: 'urgent', colour: 'grey' } ]");
     } finally {
       rmSync(cwd, { recursive: true });
     }

@@ -98,8 +98,6 @@ export const REFERENCE: Parts = {
   Apps: {
     'docs/reference/apps.md': 'Declared apps',
     'docs/reference/changes.md': 'The log of changes',
-    'docs/reference/calls.md': 'The log of calls',
-    'docs/reference/differing-results.md': 'Differing results',
     'docs/reference/development.md': 'The development mode',
     'docs/reference/bugs.md': 'Errors and time limits',
     'docs/reference/recipes.md': 'Recipes',
@@ -108,7 +106,7 @@ export const REFERENCE: Parts = {
     'docs/reference/start.md': 'start and connect',
     'docs/reference/tracing.md': 'Traces and async context',
     'docs/reference/sharding.md': 'Shards',
-    'docs/reference/class-apps.md': 'Class apps and keyedApp',
+    'docs/reference/old-data.md': 'Data from before 0.5.0',
     'examples/README.md': 'Examples',
   },
   Operations: {

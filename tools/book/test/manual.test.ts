@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { MANUAL } from '../src/contents.js';
+import { MANUAL, REFERENCE } from '../src/contents.js';
 import { readPackages } from '../src/pages/packages.js';
 import { filesOf } from '../src/pages/sidebar.js';
 import { Repository } from '../src/repository.js';
@@ -39,6 +39,12 @@ describe('the docs', () => {
 
   it('name class apps and keyedApp only in the reference', () => {
     expect(manual.filter((file) => /class[\s-]app|keyedApp/i.test(read(file)))).to.deep.equal([]);
+  });
+
+  it('offer no choice of a log, outside of the changelog', () => {
+    const pages = ['README.md', 'llms.txt', ...manual, ...Object.values(REFERENCE).flatMap(Object.keys)];
+    const current = pages.filter((file) => file !== 'CHANGELOG.md' && /\.(md|txt)$/.test(file));
+    expect(current.filter((file) => /replicate: '/.test(read(file)))).to.deep.equal([]);
   });
 
   it('keep the pages and headings that messages name', () => {

@@ -23,7 +23,7 @@ import { testCluster } from 'lolraft/testing';
 import { bank } from './bank.mts';
 
 const commands = { open: ({ accounts }, name) => void accounts.set(name, { cents: 5 }) };
-const old = defineApp({ name: 'bank', replicate: 'changes', state: () => ({ accounts: new Table() }), commands });
+const old = defineApp({ name: 'bank', state: () => ({ accounts: new Table() }), commands });
 await using cluster = await testCluster(old);
 await cluster.commands.open('ann');
 const next = await cluster.deploy(defineApp({ ...bank, queries: { ann: ({ accounts }) => accounts.get('ann') } }));
@@ -39,7 +39,7 @@ import { shop } from './shop.mts';
 const state = sqlite({ orders: 'CREATE TABLE orders (id INTEGER PRIMARY KEY, euros REAL)' });
 const rows = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2500) SELECT 3 * i, 0.07 FROM n';
 const commands = { fill: (db) => db.exec('INSERT INTO orders (id, euros) ' + rows) };
-const old = defineApp({ name: 'shop', replicate: 'changes', state, commands });
+const old = defineApp({ name: 'shop', state, commands });
 await using cluster = await testCluster(old, { sqlite: '${SQLITE_BINDING}' });
 await cluster.commands.fill();
 const queries = { cents: (db) => db.prepare('SELECT sum(cents) AS sum FROM orders').get().sum };
@@ -47,6 +47,31 @@ const next = await cluster.deploy(defineApp({ ...shop, queries }));
 await next.commands.backfill(0);
 await next.advance(1);
 console.log('cents:', await next.queries.cents());
+`;
+
+const OLD_APP = `// app.mts
+import { defineApp, Table } from 'lolraft';
+
+export const app = defineApp({
+  name: 'shop',
+  state: () => ({ rows: new Table() }),
+  commands: {
+    fill({ rows }, count) {
+      for (let key = 0; key < count; key++) rows.set(key, 'x'.repeat(1000));
+    },
+  },
+});
+`;
+
+/** It exits without a shutdown, which may drop the log. */
+const OLD_NODE = `// old-node.mts
+import { asReleased } from '@lolraft/app/internal';
+import { start } from 'lolraft';
+import { app } from './app.mts';
+
+const node = await start({ id: 'n1', members: { n1: 'ws://127.0.0.1:7001' }, app: asReleased(app) });
+await node.commands.fill(Number(process.argv[2]));
+process.exit(0);
 `;
 
 const programsOf = (page: string): string[] =>
@@ -82,10 +107,13 @@ describe('the tasks of a page on apps', function () {
     expect(await project.run('node --import tsx backfill.mts')).to.include('cents: 17500');
   });
 
-  it('docs/reference/calls.md deploys a version, and moves to a log of changes', async () => {
-    const page = 'docs/reference/calls.md';
-    const blocks = blocksOf(page).filter(({ text }) => !text.startsWith('raftctl'));
-    expect(await project.follow(page, blocks)).to.match(/after: 780.*moved: 760/s);
+  it('CHANGELOG.md checks a log of calls against the limits of a log of changes', async () => {
+    const [check, command] = blocksOf('CHANGELOG.md').map(({ text }) => text.trim());
+    await save([`${check}\n`, OLD_APP, OLD_NODE]);
+    await project.run('node --import tsx old-node.mts 1');
+    expect(await project.run(command!)).to.include('1 commands keep the limits');
+    await project.run('node --import tsx old-node.mts 3000');
+    expect(await project.run(`${command} 2>&1 || true`)).to.match(/the command fill has changed .*maxEntryBytes/);
   });
 
   it('docs/background.md runs a cron job', async () => {

@@ -4,7 +4,7 @@ import { transformSync } from 'esbuild';
 import { ROOT } from './binding.js';
 
 /** Of two programs with one name, the first counts. */
-export const pages = ['sqlite', 'reference/sqlite', 'reference/calls']
+export const pages = ['sqlite', 'reference/sqlite']
   .map((page) => readFileSync(`${ROOT}docs/${page}.md`, 'utf8'))
   .join('');
 
@@ -21,7 +21,6 @@ await using users = await testCluster(app, options);
 const { name, token } = await users.commands.add('anna');
 const old = defineApp({
   name: 'notes',
-  replicate: 'changes',
   state: sqlite('CREATE TABLE notes (body TEXT)'),
   commands: { add: (db) => db.prepare("INSERT INTO notes (body) VALUES ('a') RETURNING *").get() },
 });

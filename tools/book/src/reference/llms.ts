@@ -7,9 +7,8 @@ const INTRODUCTION = `# lol
 > A Raft library for TypeScript. Declare a state and its commands with \`defineApp\` of the package \`lolraft\`, and run it
 > on several machines with \`start\`. It comes with a key-value server (kvs), a lock service, and the admin tool raftctl.
 
-Read docs/guide.md first. Give an app \`replicate: 'changes'\`. Commands are synchronous, and request timers and side
-effects through their context. A change of the stored data's shape needs a named migration. An app without that option,
-as on shards, must follow docs/reference/calls.md. Paths are relative to this file.`;
+Read docs/guide.md first. Commands are synchronous, and request timers and side effects through their context. A change
+of the stored data's shape needs a named migration. Paths are relative to this file.`;
 
 /** The table of contents in the format of llms.txt. Each page is described by its headings. */
 export function llmsText(repository: Repository): string {
