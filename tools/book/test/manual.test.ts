@@ -41,9 +41,11 @@ describe('the docs', () => {
     expect(manual.filter((file) => /class[\s-]app|keyedApp/i.test(read(file)))).to.deep.equal([]);
   });
 
-  it('offer no choice of a log, outside of the changelog', () => {
+  it('offer no choice of a log, in the manual or the reference', () => {
     const pages = ['README.md', 'llms.txt', ...manual, ...Object.values(REFERENCE).flatMap(Object.keys)];
-    const current = pages.filter((file) => file !== 'CHANGELOG.md' && /\.(md|txt)$/.test(file));
+    const current = pages.filter(
+      (file) => file !== 'CHANGELOG.md' && !file.startsWith('tools/') && /\.(md|txt)$/.test(file),
+    );
     expect(current.filter((file) => /replicate: '/.test(read(file)))).to.deep.equal([]);
   });
 

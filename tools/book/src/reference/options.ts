@@ -6,7 +6,12 @@ import type { Property, Sources } from './sources.js';
 
 /** Each heading with the place of its options, and the types that declare them. */
 const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string, ...more: string[]]>> = {
-  defineApp: ['`defineApp(definition)`', 'app/AppDefinition', 'app/ReplicationOptions', 'app/TracingOptions'],
+  defineApp: [
+    '`defineApp(definition)`; [old data](../old-data.md#versions-of-the-app) has more options',
+    'app/AppDefinition',
+    'app/ReplicationOptions',
+    'app/TracingOptions',
+  ],
   Idempotency: ['`idempotency` of `defineApp`', 'app/IdempotencyOptions'],
   'Time limits': ['`timeLimits` of `defineApp`', 'app/TimeLimits'],
   start: ['`start(options)`; see [start and connect](../start.md)', 'lolraft/DeclaredStartOptions'],
@@ -39,6 +44,9 @@ const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string, .
 };
 
 /** Lists the properties of the option types with their docstrings. An inherited one is described only once. */
+/** Programs from before 0.5.0 may have these options of `defineApp`. No new one needs them. */
+const ONLY_FOR_OLD_DATA = new Set(['version', 'previous', 'migrate', 'migrateRows', 'replicate', 'waitForVersion']);
+
 export function optionsPage(sources: Sources): string[] {
   const headings = new Map<ts.Node, string>();
   const sections = Object.entries(SECTIONS).flatMap(([heading, [usage, type, ...more]]) => {
@@ -46,7 +54,10 @@ export function optionsPage(sources: Sources): string[] {
     // Required options come first, and those of a lower layer last.
     const rank = ({ isOptional, node }: Property): number =>
       Number(isOptional) * (files.includes(node.getSourceFile()) ? 1 : 2);
-    const options = [type, ...more].flatMap((each) => sources.properties(each)).sort((a, b) => rank(a) - rank(b));
+    const options = [type, ...more]
+      .flatMap((each) => sources.properties(each))
+      .filter(({ name }) => heading !== 'defineApp' || !ONLY_FOR_OLD_DATA.has(name))
+      .sort((a, b) => rank(a) - rank(b));
     const own = options.filter(({ node }) => !headings.has(node));
     const inherited = [...new Set(options.flatMap(({ node }) => headings.get(node) ?? []))].map((other) => {
       const names = options.filter(({ node }) => headings.get(node) === other).map(({ name }) => code(name));
