@@ -141,7 +141,7 @@ export interface AppDefinition<
 > {
   /** 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another name. */
   readonly name: string;
-  /** A positive integer; 1 by default. With a log of calls, raise it if a command or the state's shape changes. */
+  /** A positive integer; 1 by default. Only for data from before 0.5.0, whose version is fixed once its log ends. */
   readonly version?: number;
   /** Creates the state of a new cluster: a plain object. Or the result of `sqlite` of `@lolraft/app-sqlite`. */
   readonly state: () => S;
@@ -155,7 +155,7 @@ export interface AppDefinition<
   readonly queries?: Q & Functions<QueryName, NoInfer<S>, NoInfer<I>, QueryContext>;
   /** The bounds of the option `idempotencyKey` of commands. */
   readonly idempotency?: IdempotencyOptions | undefined;
-  /** The version before this one, unchanged. Its rules apply until all members run this version, and at replay. */
+  /** Only for data from before 0.5.0: the version before this one, unchanged. It replays the old log of calls. */
   readonly previous?: { readonly version: number; readonly state: () => Old } | ClassVersion<Old>;
   /**
    * By table: a function from a row of `previous` to the new row. These run before `migrate`, in time slices, so the
