@@ -40,7 +40,7 @@ describe('timers', () => {
     expect(await service.node.status()).to.include({ timers: 1, failures: 0 });
   });
 
-  it('get the output of their schema, which only the leader runs, or fail by it', async () => {
+  it('get the output of their schema, which only the leader runs, or wait for a build that accepts their input', async () => {
     let ids = 0;
     const input = {
       fire: z
@@ -52,7 +52,8 @@ describe('timers', () => {
     await service.node.commands.set({ name: '', delay: 0 });
     await service.node.commands.set({ name: 'a', delay: 0 });
     expect(await fired(service, 1)).to.deep.equal([`a ${ids}`]);
-    expect((await service.node.failures())[0]!.error).to.include('the input of fire is not valid');
+    await service.logged('the input of fire is not valid');
+    expect(await service.node.status()).to.include({ timers: 1, failures: 0 });
   });
 
   it('whose command throws are logged and listed, and can be retried', async () => {
@@ -61,7 +62,9 @@ describe('timers', () => {
     await node.commands.setBroken(true);
     const key = await node.commands.set({ name: 'a', delay: 0 });
     await service.logged('it is broken');
-    expect((await node.failures())[0]).to.include({ key, kind: 'timer', name: 'fire', input: 'a' });
+    // The leader logs the error before the failure is committed.
+    const failure = await until(async () => (await node.failures())[0], 'the failure');
+    expect(failure).to.include({ key, kind: 'timer', name: 'fire', input: 'a' });
     await node.commands.setBroken(false);
     await node.retry(key);
     expect(await fired(service, 1)).to.deep.equal(['a']);

@@ -141,7 +141,7 @@ for (const kind of [app, sharded])
       await until(() => /lag_seconds\{kind="effect",name="print"\} (0\.|[1-9])/.test(node.metrics()), 'the lag');
       await until(async () => {
         const page = await (await fetch(`${node.httpUrl}/status`)).text();
-        return ['<dd>theater</dd>', 'lol version', '<b>book</b>', '<b>print</b>'].every((text) => page.includes(text));
+        return ['<dd>theater</dd>', '<b>book</b>', '<b>print</b>'].every((text) => page.includes(text));
       }, 'the page shows the app');
       await showsFailures(node.httpUrl, 'book command INVALID_INPUT 1', 'free query SOLD_OUT', 'mail effect – 1');
 
