@@ -9,12 +9,10 @@ import {
   digestOf,
   hashEncoded,
   resultText,
-  isMessage,
   readSnapshot,
 } from '@lolraft/app/internal';
-import { AppError, InvalidArgumentError, type SnapshotSource } from '@lolraft/raft-core';
+import { AppError, type SnapshotSource } from '@lolraft/raft-core';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
-import { decodeState } from '../old-log/state.js';
 
 /** A part of the state, and its two values as text. */
 export interface Difference {
@@ -31,7 +29,7 @@ export function show(value: unknown): string {
   return text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT)}...` : text;
 }
 
-/** The value of a response of a declared app or a class app, or its `AppError`. */
+/** The value of a response, or its `AppError`. */
 export function resultOf(response: Uint8Array): unknown {
   try {
     return decodeResult(unwrapResponse(response));
@@ -74,7 +72,6 @@ export async function bytesOf(source: SnapshotSource): Promise<Buffer> {
 /** The first difference between two snapshots, if any. The order of properties does not count. */
 export async function stateDifference(a: Buffer, b: Buffer): Promise<Difference | undefined> {
   if (a.equals(b)) return undefined;
-  if (!isMessage(a) || !isMessage(b)) return classDifference(a, b);
   const [one, other] = [await contentsOf(a), await contentsOf(b)];
   return databaseDifference(one.database, other.database) ?? declaredDifference(one, other);
 }
@@ -136,16 +133,6 @@ function declaredDifference(a: Contents, b: Contents): Difference | undefined {
     inputKeys: undefined,
   }));
   return valueDifference('the snapshot', meta, otherMeta);
-}
-
-/** The snapshot of a class app, before its migration, is not compared: those need not be equal. */
-async function classDifference(a: Buffer, b: Buffer): Promise<Difference | undefined> {
-  try {
-    return valueDifference('state', (await decodeState([a])).state, (await decodeState([b])).state);
-  } catch (error) {
-    if (error instanceof InvalidArgumentError) return undefined;
-    throw error;
-  }
 }
 
 /** Descends to the innermost property that differs. Undefined if only the order of properties differs. */

@@ -66,8 +66,6 @@ export class Instance {
   readonly #shard: ShardReplica | undefined;
   readonly #calls: UsedCalls | undefined;
   #step: Step | undefined;
-  /** The last entry that reports a failed migration. Such a failure need not come from `migrate`. */
-  #loggedFailure: { readonly index: number; readonly error: string } | undefined;
   /** The error that `migrate` threw in the leader's trial. */
   #trialError: { readonly error: unknown } | undefined;
 
@@ -124,12 +122,9 @@ export class Instance {
     shard.servingChanged(ALL_KEYS);
   }
 
-  /** Why this copy, as the leader, has not put its code in force. `since` is the index of the log before the deploy. */
-  migrationFailure(since: number): { readonly error: unknown } | undefined {
-    return (
-      this.#trialError ??
-      (this.#loggedFailure !== undefined && this.#loggedFailure.index > since ? this.#loggedFailure : undefined)
-    );
+  /** What `migrate` has thrown in its trial. */
+  get migrationError(): unknown {
+    return this.#trialError?.error;
   }
 
   /**
@@ -177,8 +172,6 @@ export class Instance {
   #stepOf({ index, payload }: AppliedCommand): Step {
     if (!isMessage(payload)) return { index, kind: 'command', name: 'apply', input: textOf(payload) };
     const { entry, input = '' } = readCall(payload);
-    if (entry.type === 'resume' && entry.failure !== undefined)
-      this.#loggedFailure = { index, error: entry.failure.error };
     if (entry.type === 'command') return { index, kind: 'command', name: entry.name, input };
     const timer = entry.type === 'fire' ? this.replica.machine.tasks.get(entry.key ?? '', entry.id) : undefined;
     if (timer !== undefined) return { index, kind: 'timer', name: timer.name, input: timer.input };

@@ -61,7 +61,7 @@ export async function replay(app: DeclaredApp, source: string, options: ReplayOp
   const data = await openData(source, cluster);
   try {
     const { instance, commands, calls } = await replayAll(data, app, { sqlite: options.sqlite, maxEntryBytes });
-    if (instance.replica.machine.meta.base === undefined) return { commands, migrated: trySwitch(instance, data) };
+    if (instance.replica.machine.meta.base === undefined) return { commands, migrated: trySwitch(instance) };
     return { commands, ...(await tryBuild(app, instance.state(), calls, { ...options, print })) };
   } finally {
     await data.close();
@@ -91,7 +91,7 @@ async function tryBuild(
 }
 
 /** Checks the upgrade of a log of calls, as its nodes do. Returns whether it needs a migration. */
-function trySwitch(instance: Instance, { lastIndex }: StoredData): boolean {
+function trySwitch(instance: Instance): boolean {
   const { replica } = instance;
   const { machine } = replica;
   const { name, version } = machine.latest.app;
@@ -99,7 +99,7 @@ function trySwitch(instance: Instance, { lastIndex }: StoredData): boolean {
   const isPending = replica.requests.status().version !== version;
   const message = isPending ? findMigrationError({ machine, log: () => undefined })?.message : undefined;
   if (message !== undefined) {
-    const cause = instance.migrationFailure(lastIndex)?.error;
+    const cause = instance.migrationError;
     throw new AppTestError('MIGRATION_FAILED', `${name} cannot migrate to version ${version}: ${message}`, { cause });
   }
   const obstacles = replica.switchObstacles();
