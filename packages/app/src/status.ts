@@ -69,8 +69,10 @@ export interface AppReport extends AppStatus {
   readonly limits?: Readonly<Partial<Record<LimitName, Usage>>>;
   /** Set unless this node's clock agrees with a majority. */
   readonly clockProblem?: string;
-  /** Set while the log of calls has not ended. Of the limits, it names only those that this node has found. */
+  /** Set while a restart would need the log of calls. Of the limits, it names only those that this node has found. */
   readonly switchProblem?: string;
+  /** Set if edited code may have given logged calls other results. A shutdown then takes no snapshot. */
+  readonly needsReplay?: true;
   /** Why this node's code cannot serve a state that has a log of changes. */
   readonly buildProblem?: string;
   /** Only with a log of changes. Older builds do not report it. */
@@ -148,6 +150,7 @@ export function combineReports(reports: readonly AppReport[]): AppReport {
     ...(build !== undefined && { build }),
     ...(clockProblem !== undefined && { clockProblem }),
     ...(switchProblem !== undefined && { switchProblem }),
+    ...(reports.some(({ needsReplay }) => needsReplay) && { needsReplay: true }),
   };
 }
 

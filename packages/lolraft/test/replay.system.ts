@@ -108,7 +108,7 @@ describe('replay', () => {
     };
     const cases: [DeclaredApp, string, string][] = [
       [migrating(refuse), 'MIGRATION_FAILED', 'no fee for 35'],
-      [defineApp({ ...bank, state: v2.state }), 'NODE_FAILED', 'Deploy the program unchanged first'],
+      [defineApp({ ...bank, state: v2.state }), 'NODE_FAILED', 'with the unchanged program first'],
       [defineApp({ ...bank, name: 'other' }), 'NODE_FAILED', 'belongs to the app bank'],
     ];
     for (const [app, code, text] of cases) {

@@ -61,7 +61,7 @@ const MAX_INCIDENTS = 100;
 /** A function is a problem once `count` of its calls have blocked a node within `duration` milliseconds. */
 const OFTEN = { count: 3, duration: 600_000 };
 
-export const ADVICE = 'correct it, split its work, or see docs/bugs.md';
+export const ADVICE = 'correct it, split its work, or see timeLimits in docs/bugs.md';
 
 /** In the folder of the app. */
 const RUNNING_CALL_FILE = 'running-call.json';

@@ -63,6 +63,10 @@ export class CallLog implements Commands {
   isUnused = false;
   /** The last pause that this process has applied, with a digest of the state in memory and the tasks at that entry. */
   lastPause: { readonly index: number; readonly digest: string } | undefined;
+  /** The start of this node, in milliseconds since 1970. */
+  startedAt = -Infinity;
+  /** By command: the index of the last call from before `startedAt` that this node has run. */
+  readonly replayed = new Map<string, number>();
   readonly #machine: ReplicatedState;
   readonly #runner: CallRunner;
   readonly #classHost: ReturnType<ClassVersion['host']> | undefined;
@@ -185,6 +189,7 @@ export class CallLog implements Commands {
     const { app } = this.#machine.rules as Version;
     const { commands } = this.#machine.meta.manifest as Manifest;
     this.isUnused = false;
+    if (info.now <= this.startedAt) this.replayed.set(name, info.index);
     this.use(name);
     const result = this.#runner.command(
       { app, commands, name, input, info, engine: this.#machine.engineOf(app) },

@@ -8,7 +8,6 @@ import type { QueryOptions } from '../group/queries.js';
 import type { InitialState, Operation, Request } from '../machine/messages.js';
 import type { Task } from '../machine/tasks.js';
 import { changedCommands, type Manifest } from '../manifest.js';
-import type { AppReport } from '../status.js';
 import type { CallsMachine } from './call-log.js';
 import { encodeInitialState } from './initial-state.js';
 import { SwitchMember, type SwitchMemberDeps } from './switch-member.js';
@@ -31,6 +30,7 @@ export class CallsMode implements Mode {
 
   constructor(deps: CallsDeps) {
     this.#deps = deps;
+    deps.machine.calls.startedAt = deps.startedAt;
     this.switch = new SwitchMember(deps);
   }
 
@@ -92,18 +92,14 @@ export class CallsMode implements Mode {
     const switchWaitsFor = this.switch.waitsFor();
     return {
       version: meta.manifest?.version ?? latest.app.version,
-      upgradeError: meta.upgradeFailure?.error,
+      // After a rollback of the code, the failure stays in the state.
+      upgradeError: meta.manifest?.version === latest.app.version ? undefined : meta.upgradeFailure?.error,
       ...(switchWaitsFor && { switchWaitsFor }),
     };
   }
 
   commands(): readonly string[] {
     return this.#deps.machine.meta.manifest?.commands ?? Object.keys(this.#app.commands).sort();
-  }
-
-  report(): Partial<AppReport> {
-    const switchProblem = this.switch.problem();
-    return switchProblem === undefined ? {} : { switchProblem };
   }
 
   applied(): void {
@@ -129,8 +125,8 @@ export class CallsMode implements Mode {
     if (changed.length > 0)
       log(
         `this node runs version ${rules.app.version} with another source text of ${changed.join(', ')} ` +
-          'than the cluster has recorded. If a command behaves differently, the nodes differ until the log of calls ' +
-          'has ended',
+          'than the cluster has recorded. If a command behaves differently, start the unchanged program again: ' +
+          'the nodes would differ',
       );
   }
 }

@@ -3,7 +3,6 @@ import { versionPending } from '../errors.js';
 import type { FirstEntry } from '../group/entries.js';
 import type { Leader } from '../group/leader.js';
 import type { Mode } from '../group/mode.js';
-import type { AppReport } from '../status.js';
 import type { CallsMachine } from './call-log.js';
 import type { CallsMode } from './calls-mode.js';
 
@@ -52,10 +51,6 @@ export class ClassMode implements Mode {
   status(): ReturnType<Mode['status']> {
     const next = this.#next.status();
     return { ...next, version: 0, upgradeError: next.upgradeError ?? this.#next.upgrader.classError };
-  }
-
-  report(): Partial<AppReport> {
-    return this.#next.report();
   }
 
   commands(): readonly string[] {

@@ -6,8 +6,8 @@ import { hasDatabase, SCHEMA_FIELD } from '../state/database.js';
 import type { Version } from '../version.js';
 
 const UNCHANGED_FIRST =
-  'The data has a log of calls from before lol 0.5.0. Deploy the program unchanged first, and this change once ' +
-  `"raftctl status" no longer names that log. ${RESET_HINT}`;
+  'The data here has a log of calls from before lol 0.5.0. Start or restore it with the unchanged program first, and ' +
+  `deploy this change once "raftctl status" no longer names that log. ${RESET_HINT}`;
 
 /**
  * The code for a version of a log of calls.

@@ -4,7 +4,9 @@ import { backoff, hostOfReplica, type LogSwitch, waitFor } from '@lolraft/raft-c
 import { errorStack } from '../errors.js';
 import type { MemberWatch } from '../group/member-watch.js';
 import { ONE_ENGINE_SINCE } from '../machine/messages.js';
+import type { AppReport } from '../status.js';
 import type { CallsMachine } from './call-log.js';
+import { editedInReplay, editedText } from './edited-commands.js';
 import { NewLimits, type NewLimitsDeps } from './new-limits.js';
 import {
   byReason,
@@ -57,11 +59,24 @@ export class SwitchMember {
     return mode !== 'changes' && code.keepsCalls !== true;
   }
 
-  /** A conflict of this build, and the limits that this node has found exceeded, on shards in any of its groups. */
+  get #snapshotIndex(): number {
+    return this.#host?.logStatus?.().snapshotIndex ?? Infinity;
+  }
+
+  get #edited(): string[] {
+    return this.#isPending ? editedInReplay(this.#deps.machine, this.#snapshotIndex) : [];
+  }
+
+  /** What is wrong with this build, and the limits that this node has found exceeded, on shards in any of its groups. */
   obstacles(): string[] {
     if (!this.#isPending) return [];
     const conflict = conflictAfterSwitch(this.#deps.machine);
-    return [...(conflict === undefined ? [] : [conflict]), ...this.#limits.obstacles()];
+    const edited = this.#edited;
+    const problems = [
+      ...(conflict === undefined ? [] : [conflict]),
+      ...(edited.length > 0 ? [editedText(edited)] : []),
+    ];
+    return [...problems, ...this.#limits.obstacles()];
   }
 
   describe(): Omit<Readiness, 'version'> {
@@ -88,8 +103,18 @@ export class SwitchMember {
     return [...byReason(reasons), ...(isMigrated ? [] : [`the migration to version ${version}`])];
   }
 
-  /** See `AppReport.switchProblem`. */
-  problem(): string | undefined {
+  /** In any mode. */
+  report(): Pick<AppReport, 'switchProblem' | 'needsReplay'> {
+    const switchProblem = this.#problem();
+    return {
+      ...(switchProblem !== undefined && { switchProblem }),
+      ...(this.#edited.length > 0 && { needsReplay: true }),
+    };
+  }
+
+  #problem(): string | undefined {
+    if ((this.#deps.machine.meta.callsEndedAt ?? 0) > this.#snapshotIndex)
+      return 'the log of calls from before 0.5.0 has ended, but no snapshot has its state yet: deploy no change until then';
     const reasons = this.waitsFor(true);
     const text = 'the log of calls from before 0.5.0 has not ended';
     return reasons && (reasons.length === 0 ? `${text} yet` : `${text}, and waits for ${reasons.join('; ')}`);

@@ -1,4 +1,6 @@
 import { randomUUID } from 'node:crypto';
+import { RaftClient } from '@lolraft/raft-client';
+import { nodeId } from '@lolraft/raft-core';
 import { openResource } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { asReleased } from '../../src/define-app.js';
@@ -241,6 +243,29 @@ describe('the end of a log of calls', () => {
     expect(problem).to.include('write version: 1');
   });
 
+  it('waits after edited code has replayed calls, so that the unchanged program restores their results', async () => {
+    await using cluster = await used(notes, 1);
+    await cluster.crashInto(edited);
+    await cluster.waitsFor('earlier calls of add were run again with another source text');
+    expect(cluster.node('n1').replica.report().needsReplay).to.equal(true);
+    await cluster.crashInto();
+    await cluster.until(() => cluster.node('n1').group.status().divergence, 'it differs from the edited code');
+    await cluster.use(new RaftClient(cluster.connection())).keepState(nodeId('n1'));
+    await cluster.switched();
+    expect(await cluster.client.queries.ids()).to.deep.equal(['id-a']);
+  });
+
+  it('goes on with another source text once an operator has taken a snapshot', async () => {
+    await using cluster = await used(notes, 1);
+    await cluster.crashInto(
+      defineApp({ ...notes, commands: { add: (state, text: string) => notes.commands.add(state, text) } }),
+    );
+    await cluster.waitsFor('raftctl compact');
+    await cluster.node('n1').group.checkpoint();
+    await cluster.switched();
+    expect(await cluster.client.queries.ids()).to.deep.equal(['id-a']);
+  });
+
   const changes: Record<string, DeclaredApp> = {
     'has changed in fee': defineApp({ ...notes, state: () => ({ ...notes.state(), fee: 0 }) }),
     'adds the migration clear': defineApp({ ...notes, migrations: { clear: (state) => void (state.last = '') } }),
@@ -250,7 +275,7 @@ describe('the end of a log of calls', () => {
       await using cluster = await used(notes, 1);
       await cluster.crashInto(app);
       const { message } = await cluster.until(() => cluster.node('n1').group.failure, 'the node stops');
-      expect(message).to.include(text).and.include('Deploy the program unchanged first');
+      expect(message).to.include(text).and.include('with the unchanged program first');
       await cluster.crashInto();
       await cluster.switched();
     });

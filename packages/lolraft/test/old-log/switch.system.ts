@@ -63,6 +63,26 @@ describe('the end of a log of calls on real nodes', () => {
     expect(existsSync(file)).to.equal(false);
   });
 
+  it('takes no snapshot at a shutdown after edited code has replayed calls', async () => {
+    await using cluster = new ArchivedCluster();
+    const options = { ...cluster.options('n1'), backup: undefined };
+    const old = cluster.adopt(await start({ ...options, app: released }));
+    await old.commands.add('a');
+    const rows = await old.queries.all();
+    await old.raft.host.close();
+    await old.close();
+    const app = defineApp({
+      ...notes,
+      commands: { ...notes.commands, add: ({ rows }, text: string) => void rows.set(rows.size, text) },
+    });
+    const edited = cluster.adopt(await start({ ...options, app, consensus: { checkInterval: Infinity } }));
+    await until(() => edited.health().problems.join().includes('another source text'), 'the switch waits');
+    await edited.close();
+    const node = cluster.adopt(await start({ ...options, app: notes }));
+    await switched(node);
+    expect(await node.queries.all()).to.deep.equal(rows);
+  });
+
   it('only warns while it waits for a member or a slow query', async () => {
     const slow = {
       ...notes,

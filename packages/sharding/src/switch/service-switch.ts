@@ -54,6 +54,7 @@ export class ServiceSwitch {
     if (!isDue || !build().endsCalls) return false;
     const { version } = build();
     if (!this.#isFree(switchObstacles(known, version))) return false;
+    this.obstacles = hasChanges ? [] : ['the hosts save their backups'];
     const problem = hasChanges ? undefined : await saveBackups(known.map, signal);
     if (signal.aborted || !this.#isFree(problem === undefined ? [] : [problem])) return false;
     const map = await directory.read();

@@ -115,7 +115,7 @@ describe('a group of a declared app', () => {
     const [source, target] = [newGroup(), newGroup()];
     let clusterVersion = 10;
     target.lead({
-      logStatus: () => ({ clusterVersion, commitIndex: 0, replaysAfter: 0 }),
+      logStatus: () => ({ clusterVersion, commitIndex: 0, snapshotIndex: 0 }),
       raiseClusterVersion: async (version) => (clusterVersion = version),
     });
     expect(source.piece()[2]).to.equal(5);

@@ -4,7 +4,7 @@ const CAUSES =
   'Check that all nodes run the same code, also in previous, and that commands use no clock, random numbers, outside ' +
   'state or deep recursion. With a log of changes, check only the disks and the builds of SQLite.';
 const REPLAY_ADVICE = withReason(
-  'If the code has changed, start the previous code again: a change of behaviour needs a new version of the app. ' +
+  'If the code has changed, start the previous code again: a logged command must keep its behaviour. ' +
     'Commands must use no clock or random numbers. During development, delete the data folder instead',
   'REPLAY_DIFFERS',
 );
