@@ -19,6 +19,9 @@ const { values } = parseArgs({
     bootstrap: text,
     archive: text,
     actions: text,
+    log: text,
+    plot: text,
+    hosts: text,
   },
 });
 const { seeds: ranges, trace, twice, list, ...choices } = values;

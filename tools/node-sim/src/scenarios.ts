@@ -11,6 +11,7 @@ import { simulateStaged } from './operations/staged.js';
 import { simulateUpgrade } from './operations/upgrade.js';
 import { simulateWeeks } from './operations/weeks.js';
 import { simulateReplicas } from './replicas/simulate.js';
+import { simulateReshard } from './reshard/simulate.js';
 import { simulateSilence } from './silence/simulate.js';
 import type { World } from './world/world.js';
 
@@ -31,4 +32,5 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   staged: { share: 0, run: simulateStaged },
   silence: { share: 0, run: simulateSilence },
   upgrade: { share: 0, run: simulateUpgrade },
+  reshard: { share: 0, run: simulateReshard },
 };

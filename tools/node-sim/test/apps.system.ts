@@ -14,7 +14,7 @@ describe('apps that a seed draws in the simulation', function () {
 
   it('count no row as changed that a command only reads', () => {
     expectToPass('--scenario apps --seeds 63', { 'command scan': 1, 'applied: (s) => (s.x = new Table(rows))': 1 });
-    expectToPass('--scenario apps --service memory --actions fault --seeds 22', { 'command scan': 1, 'moved over': 1 });
+    expectToPass('--scenario apps --service memory --actions fault --seeds 22', { 'command scan': 1, switch: 1 });
   });
 
   it('equal plain SQLite, and repeat their traces', () => {

@@ -1,9 +1,9 @@
 import { describe, it } from 'mocha';
 import { expectToPass } from './support/command.js';
 
-describe('an app that replicates changes in the simulation', () => {
-  it('keeps its guarantees through the move from calls, and sessions that expire in flight', () => {
-    expectToPass('--scenario changes --actions expire --seeds 1..2', { 'moved over': 1, 'stale entry': 1 });
+describe('an app that is not deterministic in the simulation', () => {
+  it('keeps its guarantees through the switch from calls, and sessions that expire in flight', () => {
+    expectToPass('--scenario changes --actions expire --seeds 1..2', { switch: 1, 'stale entry': 1 });
   }).timeout(300_000);
 
   it('loses no write that followers could not apply, and serves nothing from those', () => {

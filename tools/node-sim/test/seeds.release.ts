@@ -37,7 +37,7 @@ describe('more seeds of the simulation of whole nodes', function () {
       'interrupted migration',
       'snapshot in migration',
       'unmerged branch',
-      'moved over',
+      'switch',
       'restore',
       ...['query', 'watch', 'handler', 'snapshot', 'error'].map((what) => `checked ${what}`),
     ];

@@ -1,20 +1,21 @@
+import type { Replica } from '@lolraft/app/internal';
 import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import type { SimRandom } from '@lolraft/raft-testkit';
 import { SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { start } from 'lolraft';
 import { MAX_ENTRY_BYTES } from '../changes/app.js';
-import { type Member, Rollout } from '../changes/rollout.js';
+import { beginsWithCalls, type Member, Rollout } from '../changes/rollout.js';
 import { Cluster, type Launch } from '../world/cluster.js';
 import { startOptions } from '../world/launch.js';
 import { probes } from '../world/probes.js';
+import { runAsReleased } from '../world/released.js';
 import { attempt, DAY, type World } from '../world/world.js';
 import { Oracle } from './oracle.js';
 import { appOf, type Build, type Program } from './program.js';
 import { type Calls, User } from './user.js';
 
-interface Node<S> extends Member {
+export interface Node<S> extends Member {
   readonly user: User<S>;
-  replicatesChanges(): boolean;
 }
 
 /** A cluster whose nodes each run some build of a drawn app, and call it. */
@@ -33,7 +34,7 @@ export class AppFleet<S> extends Rollout<Build<S>, Node<S>> {
     this.program = program;
     this.#inSqlite = inSqlite;
     this.oracle = new Oracle(world, program);
-    this.releases.push({ mode: random.chance(0.25) ? 'calls' : 'changes', migrations: [] });
+    this.releases.push({ isReleased: beginsWithCalls(world, 0.25), version: 1, migrations: [] });
     world.latency = random.pick([1, 20]);
     const network = { delayMax: world.latency, loss: random.pick([0, 0, 0.01]), dialMin: 20, dialMax: 200 };
     const backup = random.chance(0.3) ? { every: DAY, keep: 100 } : undefined;
@@ -50,11 +51,13 @@ export class AppFleet<S> extends Rollout<Build<S>, Node<S>> {
     const { id } = process.machine;
     const build = this.builds.get(id) ?? this.newest;
     this.builds.set(id, build);
-    let replicatesChanges = (): boolean => false;
+    if (build.isReleased) runAsReleased();
+    const replicas: Replica[] = [];
     probes.set(process, {
       replica: (replica) => {
         oracle.attach(replica);
-        replicatesChanges = () => replica.machine.meta.base !== undefined;
+        this.followCalls(replica);
+        replicas.push(replica);
       },
     });
     const node = await start({
@@ -72,7 +75,7 @@ export class AppFleet<S> extends Rollout<Build<S>, Node<S>> {
     const { host } = node.raft;
     const isReady = (): boolean => process.peek(() => node.health().ready);
     const group = host.group(DEFAULT_GROUP);
-    return { id, process, host, group, user, isReady, replicatesChanges, close: () => node.close() };
+    return { id, process, host, group, user, isReady, replica: replicas[0] as Replica, close: () => node.close() };
   };
 
   /** It does not wait for readiness, because an unready node must be safe too. */

@@ -1,5 +1,6 @@
 // A program is an app that a seed has drawn. The same functions run on the cluster's state and on that of a model.
 import { type DeclaredApp, defineApp } from '@lolraft/app';
+import { asReleased } from '@lolraft/app/internal';
 import { SimRandom } from '@lolraft/raft-testkit';
 
 export interface Migration<S> {
@@ -41,21 +42,26 @@ export interface Program<S> {
 }
 
 export interface Build<S> {
-  /** `moving` replicates changes, and has the build that logs calls as `previous`. */
-  readonly mode: 'calls' | 'moving' | 'changes';
+  /** Whether it runs on 0.4.0, and so logs calls. */
+  readonly isReleased?: boolean;
+  readonly version: number;
+  /** Whether it has the same program with the version before as `previous`. */
+  readonly hasPrevious?: boolean;
   readonly migrations: readonly Migration<S>[];
 }
 
-export function appOf<S>(program: Program<S>, { mode, migrations }: Build<S>): DeclaredApp {
+export function appOf<S>(program: Program<S>, build: Build<S>): DeclaredApp {
+  const { isReleased = false, version, hasPrevious = false, migrations } = build;
   const declared = (call: Call<S>) => (state: S, seed: number) => call(state, new SimRandom(seed));
-  return defineApp({
+  const app: DeclaredApp = defineApp({
     name: 'drawn',
-    ...(mode !== 'calls' && { replicate: 'changes' }),
-    ...(mode === 'moving' && { previous: appOf(program, { mode: 'calls', migrations }) }),
+    version,
+    ...(hasPrevious && { previous: appOf(program, { version: version - 1, migrations }) }),
     ...program.declare(migrations),
     commands: Object.fromEntries(Object.entries(program.commands).map(([name, call]) => [name, declared(call)])),
     queries: { page: declared(program.page), dump: (state: S) => program.dump(state) },
   } as never);
+  return isReleased ? asReleased(app) : app;
 }
 
 /** A random part of the commands, but always `fill` and `scan`. With fewer kinds, each meets the others more often. */

@@ -1,9 +1,8 @@
 import { resetRowCache } from '@lolraft/app/internal';
-import { fault, rollWithFault, somePoint } from '../changes/rollout.js';
-import { insist } from '../world/raftctl.js';
+import { awaitSwitch, fault, rollWithFault, somePoint } from '../changes/rollout.js';
 import { create, drill } from '../world/runbooks.js';
-import { attempt, type World } from '../world/world.js';
-import { AppFleet } from './fleet.js';
+import { attempt, Violation, type World } from '../world/world.js';
+import { AppFleet, type Node } from './fleet.js';
 import { drawMemoryProgram } from './memory-program.js';
 import type { Build } from './program.js';
 import { drawSqlProgram } from './sql-program.js';
@@ -24,7 +23,7 @@ function nextBuild<S>({ newest, program, oracle }: AppFleet<S>, ...areRisky: boo
     oracle.migrations.set(migration.name, migration);
     migrations.push(migration);
   }
-  return { mode: 'changes', migrations };
+  return { version: newest.version, migrations };
 }
 
 function release<S>(fleet: AppFleet<S>): Build<S> {
@@ -85,7 +84,7 @@ async function run<S>(fleet: AppFleet<S>): Promise<void> {
   await fleet.ready();
   const [first] = cluster.running;
   await attempt(first?.process.run(() => Promise.all(times(FILLS, () => first.user.write('fill')))));
-  if (fleet.newest.mode === 'calls') await moveOver(fleet);
+  if (fleet.newest.isReleased) await endCalls(fleet);
   for (let step = 0; step < STEPS; step++) {
     // Only `risky` can show a careless migration, so it comes more often.
     const name = names.includes('risky') && plan.chance(0.3) ? 'risky' : plan.pick(names);
@@ -97,17 +96,35 @@ async function run<S>(fleet: AppFleet<S>): Promise<void> {
     await fleet.write(id);
     await fleet.audit();
   }
+  if (plan.chance(0.2)) await deployOtherVersion(fleet, plan.pick(fleet.members));
   if (cluster.settings.backup !== undefined) await restore(fleet);
 }
 
-async function moveOver<S>(fleet: AppFleet<S>): Promise<void> {
-  const { world, cluster, newest } = fleet;
-  await fleet.roll({ ...newest, mode: 'moving' });
-  await world.until('the log of calls ends', () => cluster.running.every((node) => node.replicatesChanges()));
-  await insist(cluster, 'compact', '--no-erase');
-  fleet.restoresFrom = fleet.oracle.lastIndex;
-  fleet.releases[0] = { ...newest, mode: 'changes' };
-  world.count('moved over');
+/** Upgrades from 0.4.0, perhaps together with a new version. Later builds keep that version, without `previous`. */
+async function endCalls<S>(fleet: AppFleet<S>): Promise<void> {
+  const version = fleet.plan.pick([1, 2]);
+  await fleet.roll({ version, hasPrevious: version > 1, migrations: [] });
+  await awaitSwitch(fleet);
+  fleet.releases[0] = { version, migrations: [] };
+}
+
+/** One node gets a build with another version than the data has for good. It must stay unready, and run no call. */
+async function deployOtherVersion<S>(fleet: AppFleet<S>, id: string): Promise<void> {
+  const { world, cluster, newest, oracle } = fleet;
+  const version = newest.version === 1 ? 2 : fleet.plan.pick([1, 3]);
+  world.log(`== version ${version} on ${id}`);
+  await fleet.restart(id, { ...newest, version, hasPrevious: version > newest.version });
+  const { process, group, user, isReady } = cluster.nodes.get(id) as Node<S>;
+  const { lastIndex } = oracle;
+  await world.until(`${id} catches up`, () => group.consensusState.appliedIndex >= lastIndex);
+  await world.sleep(2_500);
+  if (isReady()) throw new Violation(`ready with an unfit build: ${id} has version ${version}`);
+  if (fleet.members.length === 1 && (await process.run(() => user.write('scan'))))
+    throw new Violation(`other version: ${id} runs a command with version ${version}`);
+  await fleet.roll(newest, [id]);
+  await fleet.write(id);
+  await fleet.audit();
+  world.count(version > newest.version ? 'higher version' : 'lower version');
 }
 
 async function restore<S>(fleet: AppFleet<S>): Promise<void> {

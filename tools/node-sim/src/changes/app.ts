@@ -1,12 +1,18 @@
 // Each command appends a row that has a random token, and names the token before it. So a token identifies a state.
 import { randomUUID } from 'node:crypto';
 import { type Context, type DeclaredApp, defineApp, effect, Table } from '@lolraft/app';
+import { asReleased } from '@lolraft/app/internal';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { AppError } from '@lolraft/raft-core';
 
 export interface Build {
-  /** `moving` replicates changes, and has the build that logs calls as `previous`. */
-  readonly mode: 'calls' | 'moving' | 'changes';
+  /**
+   * - `released`: a deterministic program on 0.4.0, which logs calls.
+   * - `unchanged`: the same program on this release.
+   * - `moving`: the program with which 0.4.0 has ended a log of calls. It has the unchanged one as `previous`.
+   * - `edited`: a program that is not deterministic, and so could replay no call.
+   */
+  readonly program: 'released' | 'unchanged' | 'moving' | 'edited';
   /** It has the commands `add0` to `addN`. Each has a timer and an effect with its number. */
   readonly commands: number;
   /** Its schemas keep the fields `field0` to `fieldN`. */
@@ -138,10 +144,11 @@ function schemaOf({ fields }: Build, onRun?: (input: Input) => void): object {
   return { '~standard': { version: 1, vendor: 'simulation', validate } };
 }
 
-/** Unless the build logs calls, each result of this function behaves differently. */
+/** Unless the program is deterministic, each result of this function behaves differently. */
 export function appOf(build: Build, inSqlite: boolean, fail: (message: string) => void, onRun?: CallHook): DeclaredApp {
-  const { mode } = build;
-  const variant = mode === 'calls' ? 1 : 1 + Math.floor(Math.random() * 9);
+  const { program } = build;
+  const isDeterministic = program === 'released' || program === 'unchanged';
+  const variant = isDeterministic ? 1 : 1 + Math.floor(Math.random() * 9);
   const read = (state: State, limit = 1): Row[] => {
     const error = schemaError(state, build);
     if (error !== undefined) fail(error);
@@ -151,9 +158,9 @@ export function appOf(build: Build, inSqlite: boolean, fail: (message: string) =
     (kind: 'command' | 'timer', number: number) =>
     (state: State, input: Input, context: Context): Row => {
       const [last] = read(state);
-      const token = `token-${(mode === 'calls' ? context.uuid() : randomUUID()).slice(-12)}`;
+      const token = `token-${(isDeterministic ? context.uuid() : randomUUID()).slice(-12)}`;
       const row = { position: (last?.position ?? -1) + 1, token, previous: last?.token ?? '', input };
-      const text = mode === 'calls' ? '.' : `😀${Date.now()}`.repeat(variant);
+      const text = isDeterministic ? '.' : `😀${Date.now()}`.repeat(variant);
       store(state, row, input.kind === 'large' ? text.padEnd(MAX_ENTRY_BYTES) : text);
       const loop = input.kind === 'throws' && input.id.endsWith('f') ? () => lastRows(state, 1) : undefined;
       onRun?.({ kind, name: `${kind === 'timer' ? kind : 'add'}${number}`, input, token, loop });
@@ -167,10 +174,12 @@ export function appOf(build: Build, inSqlite: boolean, fail: (message: string) =
     Object.fromEntries(upTo(build.commands).map((number) => [`${prefix}${number}`, value(number)]));
   const addSchema = (number: number): object =>
     schemaOf(build, (input) => onRun?.({ kind: 'schema', name: `add${number}`, input }));
-  return defineApp({
+  const app: DeclaredApp = defineApp({
     name: 'chain',
-    ...(mode !== 'calls' && { replicate: 'changes' }),
-    ...(mode === 'moving' && { previous: appOf({ ...build, mode: 'calls' }, inSqlite, fail) }),
+    ...(program === 'moving' && {
+      replicate: 'changes',
+      previous: appOf({ ...build, program: 'unchanged' }, inSqlite, fail),
+    }),
     ...(inSqlite ? inDatabase(build) : inMemory(build)),
     input: { ...numbered('add', addSchema), last: schemaOf(build) },
     effects: numbered('effect', () => effect()),
@@ -187,4 +196,5 @@ export function appOf(build: Build, inSqlite: boolean, fail: (message: string) =
       all: (state: State) => read(state, 1e6).reverse(),
     },
   } as never);
+  return program === 'released' ? asReleased(app) : app;
 }

@@ -17,7 +17,6 @@ const WRITES = 8;
 
 const app = defineApp({
   name: 'chores',
-  replicate: 'changes',
   privateInputs: ['signUp'],
   state: sqlite('CREATE TABLE users (id INTEGER PRIMARY KEY); CREATE TABLE marks (write INT, user INT)'),
   commands: {

@@ -5,15 +5,15 @@ import { connect, start } from 'lolraft';
 import { Cluster, type Launch } from '../world/cluster.js';
 import { startOptions } from '../world/launch.js';
 import { probes } from '../world/probes.js';
+import { runAsReleased } from '../world/released.js';
 import { DAY, Violation, type World } from '../world/world.js';
 import { appOf, type Build, MAX_ENTRY_BYTES, type Row, upTo } from './app.js';
 import { Blocking } from './blocking.js';
 import { History } from './history.js';
-import { type Member, Rollout } from './rollout.js';
+import { beginsWithCalls, type Member, Rollout } from './rollout.js';
 import { type Calls, User } from './user.js';
 
 export interface Node extends Member {
-  readonly replica: Replica;
   readonly build: Build;
   readonly user: User;
 }
@@ -28,7 +28,6 @@ const LOGGED = {
   'failed migration': 'Nothing has changed',
   'unfinished migrations': 'have ended with their process',
   'unmerged branch': 'deploy a build that has both',
-  'moved over': 'replicates changes now',
 };
 
 interface FleetOptions {
@@ -54,9 +53,9 @@ export class Fleet extends Rollout<Build, Node> {
     this.inSqlite = (service ?? world.choose('service', ['memory', 'sqlite'])) === 'sqlite';
     this.history = new History(world);
     this.blocking = new Blocking(world);
-    const mode = service === undefined && random.chance(0.15) ? 'calls' : 'changes';
-    const migrations = mode === 'calls' ? [] : random.pick([[], ['field']]);
-    this.releases.push({ mode, commands: 0, fields: 0, migrations });
+    const logsCalls = service === undefined && beginsWithCalls(world, 0.15);
+    const migrations = logsCalls ? [] : random.pick([[], ['field']]);
+    this.releases.push({ program: logsCalls ? 'released' : 'edited', commands: 0, fields: 0, migrations });
     world.latency = random.pick([1, 20]);
     const network = { delayMax: world.latency, loss: random.pick([0, 0, 0.01]), dialMin: 20, dialMax: 200 };
     const backup = random.chance(0.35) ? { every: DAY, keep: 100 } : undefined;
@@ -76,6 +75,7 @@ export class Fleet extends Rollout<Build, Node> {
     const { id } = process.machine;
     const build = this.builds.get(id) ?? this.newest;
     this.builds.set(id, build);
+    if (build.program === 'released') runAsReleased();
     const replicas: Replica[] = [];
     const { onNotice, onRun } = this.blocking.attach(history);
     probes.set(process, {
@@ -83,6 +83,7 @@ export class Fleet extends Rollout<Build, Node> {
       replica: (replica) => {
         replicas.push(replica);
         history.attach(replica);
+        this.followCalls(replica);
       },
     });
     const options = startOptions(settings);

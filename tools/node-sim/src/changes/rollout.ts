@@ -1,4 +1,5 @@
 // What an operator and the faults do to a cluster whose nodes have different builds, whatever its app is.
+import type { Replica } from '@lolraft/app/internal';
 import type { RaftGroup } from '@lolraft/raft-core';
 import { FAULTS } from '../operations/faults.js';
 import { ARCHIVE_URL } from '../world/bucket.js';
@@ -7,17 +8,22 @@ import type { NodeProcess } from '../world/machine.js';
 import { raftctl } from '../world/raftctl.js';
 import { attempt, HOUR, type World } from '../world/world.js';
 
-export interface Member extends RunningNode {
-  readonly id: string;
+export interface ReadyNode extends RunningNode {
   readonly process: NodeProcess;
-  readonly group: RaftGroup;
-  /** Call it in the process of the node. */
-  readonly user: { burst(size: number): Promise<void> };
   isReady(): boolean;
 }
 
+/** A node without shards. */
+export interface Member extends ReadyNode {
+  readonly id: string;
+  readonly group: RaftGroup;
+  readonly replica: Replica;
+  /** Call it in the process of the node. */
+  readonly user: { burst(size: number): Promise<void> };
+}
+
 /** Gives the members of a cluster their builds, of type `B`. */
-export abstract class Rollout<B, N extends Member = Member> {
+export abstract class Rollout<B, N extends ReadyNode = Member> {
   readonly world: World;
   abstract cluster: Cluster<N>;
   members: readonly string[] = [];
@@ -27,6 +33,8 @@ export abstract class Rollout<B, N extends Member = Member> {
   readonly builds = new Map<string, B>();
   /** The first index that the newest release can restore. */
   restoresFrom = 0;
+  /** Without shards: the last index that was applied as a part of a log of calls. */
+  endOfCalls = 0;
 
   constructor(world: World) {
     this.world = world;
@@ -34,6 +42,15 @@ export abstract class Rollout<B, N extends Member = Member> {
 
   get newest(): B {
     return this.releases.at(-1) as B;
+  }
+
+  /** Call it for each replica. */
+  followCalls({ machine }: Replica): void {
+    const apply = machine.apply.bind(machine);
+    machine.apply = (command) => {
+      if (machine.mode === 'calls') this.endOfCalls = Math.max(this.endOfCalls, command.index);
+      return apply(command);
+    };
   }
 
   async restart(id: string, build = this.builds.get(id) as B): Promise<void> {
@@ -57,6 +74,30 @@ export abstract class Rollout<B, N extends Member = Member> {
       await this.ready([id]);
     }
   }
+}
+
+export function beginsWithCalls(world: World, probability: number): boolean {
+  return (
+    world.override('log', world.random.chance(probability) ? 'calls' : 'changes', ['calls', 'changes']) === 'calls'
+  );
+}
+
+/** Waits until the log of calls has ended by itself, and no member could replay or send a call. */
+export async function awaitSwitch(fleet: Rollout<unknown>): Promise<void> {
+  const { world, cluster } = fleet;
+  const holdsForAll = (holds: (node: Member) => boolean) => (): boolean =>
+    cluster.running.filter(holds).length === fleet.members.length;
+  await world.until(
+    'the log of calls ends',
+    holdsForAll(({ replica }) => replica.machine.mode === 'changes'),
+  );
+  await world.until(
+    'each member drops its log of calls',
+    holdsForAll(({ group }) => group.consensusState.log.baseIndex >= fleet.endOfCalls),
+    20_000,
+  );
+  fleet.restoresFrom = fleet.endOfCalls;
+  world.count('switch');
 }
 
 /** A fault that begins while commands are in flight. */

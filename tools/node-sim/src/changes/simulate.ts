@@ -1,13 +1,13 @@
-import { insist } from '../world/raftctl.js';
+import { statusOf } from '../world/raftctl.js';
 import { create, drill } from '../world/runbooks.js';
 import type { World } from '../world/world.js';
 import { ACTIONS } from './actions.js';
 import { Fleet } from './fleet.js';
-import { rollWithFault, somePoint } from './rollout.js';
+import { awaitSwitch, fault, rollWithFault, somePoint } from './rollout.js';
 
 const STEPS = 2;
 
-/** An app that replicates changes goes through deploys and faults. Then its last build restores some point. */
+/** An app goes through deploys and faults. Then its last build restores some point. */
 export async function simulateChanges(world: World): Promise<void> {
   const { random } = world;
   const fleet = new Fleet(world);
@@ -15,7 +15,7 @@ export async function simulateChanges(world: World): Promise<void> {
   await create(fleet.cluster);
   await fleet.ready();
   await fleet.write('n1');
-  if (fleet.newest.mode === 'calls') await moveOver(fleet);
+  if (fleet.newest.program === 'released') await endCalls(fleet);
   for (let step = 0; step < STEPS; step++) {
     const name = random.pick(names);
     const id = (random.chance(0.5) ? fleet.cluster.findLeader()?.id : undefined) ?? random.pick(fleet.members);
@@ -31,16 +31,27 @@ export async function simulateChanges(world: World): Promise<void> {
   if (fleet.cluster.settings.backup !== undefined) await restore(fleet);
 }
 
-async function moveOver(fleet: Fleet): Promise<void> {
-  const { world, cluster, newest } = fleet;
-  await rollWithFault(fleet, { ...newest, mode: 'moving' }, world.random.pick(fleet.members));
+/** Upgrades from 0.4.0. Then the code is edited, and a member starts with an empty disk. */
+async function endCalls(fleet: Fleet): Promise<void> {
+  const { world, cluster, newest, members } = fleet;
+  const { random } = world;
+  const program = random.pick(['unchanged', 'unchanged', 'moving'] as const);
+  await rollWithFault(fleet, { ...newest, program }, random.pick(members));
+  if (random.chance(0.5)) {
+    await world.until('a member switches', () =>
+      cluster.running.some(({ replica }) => replica.machine.mode !== 'calls'),
+    );
+    await fault(fleet, random.pick(members));
+  }
+  await awaitSwitch(fleet);
+  fleet.releases[0] = { ...newest, program: 'edited' };
+  await fleet.roll(fleet.newest);
+  const id = random.pick(members);
+  world.log(`${id} loses its disk`);
+  cluster.machine(id).wipe();
+  cluster.boot();
   await fleet.ready();
-  await world.until('the log of calls ends', () =>
-    cluster.running.every(({ replica }) => replica.machine.mode === 'changes'),
-  );
-  await insist(cluster, 'compact', '--no-erase');
-  fleet.restoresFrom = fleet.history.lastIndex;
-  fleet.releases[0] = { ...newest, mode: 'changes' };
+  await world.until(`${id} votes again`, async () => (await statusOf(cluster))?.healthy === true);
 }
 
 async function restore(fleet: Fleet): Promise<void> {

@@ -3,7 +3,7 @@ import type { Bank } from '../services/bank.js';
 import { KEYS } from '../services/service.js';
 import { insist, statusOf } from '../world/raftctl.js';
 import { isArchived } from '../world/runbooks.js';
-import { HOUR } from '../world/world.js';
+import { attempt, HOUR } from '../world/world.js';
 import type { Action, Production } from './production.js';
 
 /** Afterwards, no replica applies the present entries again. Only a restore does. */
@@ -13,8 +13,24 @@ async function compact(production: Production): Promise<void> {
 }
 
 async function deploy(bank: Bank, production: Production): Promise<void> {
-  bank.build = { ...bank.build, version: 2, failsFor: undefined };
+  bank.build = {
+    ...bank.build,
+    ...(bank.build.logsCalls ? { version: 2, failsFor: undefined } : { isMigrated: true }),
+  };
   await production.roll();
+}
+
+/** Deploys the unchanged program on this release, which ends its log of calls. The archive then has both kinds. */
+async function endCalls(bank: Bank, production: Production): Promise<void> {
+  const { cluster, world } = production;
+  if (bank.build.logsCalls !== true) return;
+  bank.build = { ...bank.build, logsCalls: false };
+  await production.roll();
+  await production.withClient(() => {
+    const calls = bank.calls(cluster);
+    return world.until('the log of calls ends', async () => (await attempt(calls.status()))?.migrations !== undefined);
+  });
+  world.count('switch');
 }
 
 /** Changes a constant in a quiet minute, without a new version. */
@@ -22,7 +38,7 @@ async function hotFix(bank: Bank, production: Production): Promise<void> {
   await production.writeSome(1);
   await compact(production);
   bank.build = { ...bank.build, fee: bank.build.fee + 1 };
-  bank.mayDiffer = true;
+  bank.mayDiffer ||= bank.build.logsCalls === true;
   await production.roll();
   await production.writeSome(2);
 }
@@ -32,16 +48,16 @@ async function auction(bank: Bank, production: Production): Promise<void> {
   const { cluster, world } = production;
   await production.settle();
   const deadline = Date.now() + 3 * HOUR;
-  bank.mayDiffer = true;
+  bank.mayDiffer ||= bank.build.logsCalls === true;
   await production.withClient(() => bank.calls(cluster).commands.bid({ account: KEYS[0], deadline }));
   await compact(production);
   await world.skip(3 * HOUR);
 }
 
-/** The migration fails for one account, and so in one shard. The backups of that time must restore too. */
+/** `migrateRows` fails for one account, and so in one shard. The backups of that time must restore too. */
 async function failedMigration(bank: Bank, production: Production): Promise<void> {
   const { cluster, world } = production;
-  if (bank.build.version > 1) return;
+  if (bank.build.version > 1 || bank.build.logsCalls !== true) return;
   await production.writeSome(KEYS.length);
   await production.settle();
   bank.build = { ...bank.build, version: 2, failsFor: world.random.pick(KEYS) };
@@ -78,9 +94,11 @@ async function repeatKey(production: Production): Promise<void> {
 }
 
 export function deploysOf(bank: Bank): Record<string, Action> {
+  const { logsCalls = false } = bank.build;
   return {
     deploy: deploy.bind(undefined, bank),
-    ...(!bank.inSqlite && { failedMigration: failedMigration.bind(undefined, bank) }),
+    ...(logsCalls && { endCalls: endCalls.bind(undefined, bank) }),
+    ...(logsCalls && !bank.inSqlite && { failedMigration: failedMigration.bind(undefined, bank) }),
     ...(!bank.hasShards && { hotFix: hotFix.bind(undefined, bank), auction: auction.bind(undefined, bank) }),
     repeatKey,
   };

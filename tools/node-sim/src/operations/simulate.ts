@@ -36,6 +36,8 @@ export async function simulateOperations(world: World): Promise<void> {
     'kvs-shards',
     'lock',
   ]);
+  if (service instanceof Bank)
+    service.build = { ...service.build, logsCalls: world.choose('log', ['changes', 'changes', 'calls']) === 'calls' };
   const production = new Production(world, service, {
     every: service.hasShards ? 6_000 : random.pick([10_000, DAY, DAY]),
     keep: 2,

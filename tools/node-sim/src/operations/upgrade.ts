@@ -1,27 +1,16 @@
 // A cluster at version 1 is upgraded node by node under load, and may roll back (rule 20). The older build differs only
 // in its cluster versions: its apps are those of this build.
-import { CLUSTER_VERSION, DEFAULT_GROUP, RaftHost } from '@lolraft/raft-core';
+import { CLUSTER_VERSION, DEFAULT_GROUP } from '@lolraft/raft-core';
 import { CLUSTER_VERSION_MAX } from '@lolraft/raft-core/internal';
-import { type Runtime, runtime } from '../runtime/current.js';
+import { Bank } from '../services/bank.js';
 import { chooseService } from '../services/choose.js';
 import type { Service } from '../services/service.js';
 import type { Cluster } from '../world/cluster.js';
 import { insist } from '../world/raftctl.js';
+import { RELEASED, runAsReleased } from '../world/released.js';
 import { create } from '../world/runbooks.js';
 import { Violation, type World } from '../world/world.js';
 import { Production } from './production.js';
-
-const RELEASED = { min: 1, max: CLUSTER_VERSION, floor: 1 };
-
-/** The processes that run a build like the last release. */
-const releasedProcesses = new WeakSet<Runtime>();
-
-// `start` and `serve` have no option for the build.
-const startHost = RaftHost.start.bind(RaftHost);
-RaftHost.start = (options, build) =>
-  releasedProcesses.has(runtime())
-    ? startHost({ ...options, cluster: { ...options.cluster, initialVersion: 1 } }, RELEASED)
-    : startHost(options, build);
 
 class VersionChecker {
   /** The highest committed version, and the index of its entry. */
@@ -53,12 +42,14 @@ export async function simulateUpgrade(world: World): Promise<void> {
   const { random } = world;
   const upgraded = new Set<string>();
   const app = chooseService(world, ['memory', 'raft-app', 'kvs', 'lock']);
+  // The end of a log of calls would raise the cluster version.
+  if (app instanceof Bank) app.build = { ...app.build, logsCalls: true };
   const service: Service = {
     hasShards: false,
     mayDiffer: false,
     connect: (target) => app.connect(target),
     launch(settings) {
-      if (!upgraded.has(settings.process.machine.id)) releasedProcesses.add(runtime());
+      if (!upgraded.has(settings.process.machine.id)) runAsReleased(1);
       return app.launch(settings);
     },
   };

@@ -1,15 +1,15 @@
 // What operators and machines do to a cluster. A new feature of apps adds its action here.
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { type AppStatus, PermanentError, RetryAfterError } from '@lolraft/app';
-import { decodeResult, Transaction } from '@lolraft/app/internal';
+import { PermanentError, RetryAfterError } from '@lolraft/app';
+import { Transaction } from '@lolraft/app/internal';
 import { nodeId } from '@lolraft/raft-core';
 import { waitFor } from '@lolraft/raft-core/internal';
 import { MAX_NODES } from '../world/cluster.js';
 import { attempt, Violation } from '../world/world.js';
 import { type Build, ORDERED } from './app.js';
 import { POLL_INTERVAL } from './clocks.js';
-import { ELECTION_TIMEOUT, hasStopped, type Node, Replicas, request, statusOf } from './cluster.js';
+import { ELECTION_TIMEOUT, hasStopped, type Node, Replicas, statusOf } from './cluster.js';
 import { CALL, type Run } from './run.js';
 
 /** Milliseconds. The smallest still count as right. */
@@ -104,7 +104,7 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
   heal,
   cut,
   deploy: (run, node) => restart(run, node, someBuild(run)),
-  rollback: (run, node) => restart(run, node, { ...run.release, ...(!run.release.dropsPrevious && { version: 1 }) }),
+  rollback: (run, node) => restart(run, node, { ...run.release, version: 1 }),
   crash: (run, { id }) => run.cluster.restart(id, someBuild(run)),
   stop: (run, { id }) => run.cluster.crash(id),
   snapshot: (run, node) => briefly(run, node, () => node.group.takeSnapshot()),
@@ -177,15 +177,10 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
     return ACTIONS['rollout']?.(run, node);
   },
 
-  /** Drops version 1 from the code, if the status allows it. */
-  async compact(run, node) {
+  /** Compacts the logs of most nodes. */
+  async compact(run) {
     for (const each of run.cluster.running)
       if (run.random.int(4) > 0) await briefly(run, each, () => each.group.compact());
-    const read = await atLeader(run, (group) => group.read(request('status', ''), CALL));
-    const status = read && (decodeResult(read.value) as AppStatus);
-    if (status?.migrations === undefined || run.members.length < run.cluster.builds.size) return;
-    run.release = { ...run.release, dropsPrevious: true };
-    await restart(run, node, run.release);
   },
 
   async transfer(run, { id }) {
@@ -236,7 +231,6 @@ export const ACTIONS: Readonly<Record<string, (run: Run, node: Node) => unknown>
     writeFileSync(file, Buffer.concat(backup));
     run.hasRestored = true;
     run.cluster = new Replicas(run, 3, file);
-    run.release = { ...run.release, dropsPrevious: false };
     run.cutOff.clear();
     await run.cluster.startAll();
     await run.world.until('a node leads', () => run.cluster.findLeader() !== undefined);

@@ -1,12 +1,14 @@
 // The simulated app. A booking emits two ordered effects, and may set a timer whose command emits a mail.
 // Version 2 renames their inputs.
 import { type Context, type DeclaredApp, defineApp, type MigrationContext, Table } from '@lolraft/app';
+import { asReleased } from '@lolraft/app/internal';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 
 /** The code that a node runs. */
 export interface Build {
   readonly version: 1 | 2;
-  readonly dropsPrevious?: boolean;
+  /** Without it, the build logs calls, as on 0.4.0. */
+  readonly endsCalls?: boolean;
   /** Has another initial value, and a command that nobody calls. */
   readonly isExtended?: boolean;
   /** `fails` stands for an overflow of the stack, and in SQLite names a column that does not exist. */
@@ -78,17 +80,16 @@ function migrate(old: unknown, ...rest: unknown[]): unknown {
 }
 
 export function appOf(build: Build, inSqlite: boolean, probes: Probes): DeclaredApp {
-  const { version, dropsPrevious = false, isExtended = false, mistake } = build;
+  const { version, isExtended = false, mistake } = build;
   const field = version === 1 ? 'id' : 'booking';
-  return defineApp({
+  const app: DeclaredApp = defineApp({
     name: 'bookings',
     version,
-    ...(version > 1 &&
-      !dropsPrevious && {
-        previous: appOf({ ...build, version: 1 }, inSqlite, probes),
-        migrate,
-        migrateRows: inSqlite ? {} : { rows: (row: Row): Row => row },
-      }),
+    ...(version > 1 && {
+      previous: appOf({ ...build, version: 1 }, inSqlite, probes),
+      migrate,
+      migrateRows: inSqlite ? {} : { rows: (row: Row): Row => row },
+    }),
     state: inSqlite
       ? sqlite(SCHEMA)
       : (): Memory => ({ rows: new Table(), spare: Number(isExtended), seen: new Set() }),
@@ -122,4 +123,5 @@ export function appOf(build: Build, inSqlite: boolean, probes: Probes): Declared
       before: part((rows, to) => [...rows.keys({ to, reverse: true, limit: 1 })]),
     },
   } as never);
+  return build.endsCalls ? app : asReleased(app);
 }

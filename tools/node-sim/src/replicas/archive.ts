@@ -14,7 +14,7 @@ import type { Run } from './run.js';
 /** Restores the archive with the present release. Undefined if that has needed the operator's consent. */
 async function archivedRows(run: Run, isDisputed = false): Promise<Row[] | undefined> {
   const launch: Launch = async (settings) => {
-    const app = appOf({ ...run.release, dropsPrevious: false }, run.inSqlite, {
+    const app = appOf(run.release, run.inSqlite, {
       noise: () => run.random.int(1e9),
       fired: () => undefined,
     });
@@ -23,7 +23,7 @@ async function archivedRows(run: Run, isDisputed = false): Promise<Row[] | undef
   };
   const { cluster, hasConsent } = await drill(run.cluster, {
     launch,
-    mayDiffer: run.fault !== 'none',
+    mayDiffer: run.fault !== 'none' && run.release.endsCalls !== true,
     runsWork: false,
   });
   await using client = new RaftClient({ transport: new WsClientTransport(), endpoints: cluster.endpoints });

@@ -7,7 +7,7 @@ import { Run } from './run.js';
 
 const STEPS = 10;
 
-/** A declared app goes through deploys, faults and repairs, while its replicas may differ. */
+/** An app with a log of calls goes through deploys, faults and repairs, while its replicas may differ. */
 export async function simulateReplicas(world: World): Promise<void> {
   const run = new Run(world);
   await run.cluster.startAll();
@@ -39,7 +39,7 @@ async function disturb(run: Run, names: readonly string[]): Promise<void> {
   }
 }
 
-/** Ends all faults, and deploys correct code. The cluster must then become healthy, by one `keep` at most. */
+/** Ends all faults, and deploys correct code. The cluster must then become healthy, by one `keep` at most, or by the switch. */
 async function recover(run: Run): Promise<void> {
   const { cluster } = run;
   await heal(run);
@@ -53,7 +53,10 @@ async function recover(run: Run): Promise<void> {
   run.handlers.nextError = undefined;
   const correctedAt = run.clocks.trueDate;
   await settle(run);
-  if (run.members.some((each) => statusOf(each).divergence !== undefined)) await keepOne(run);
+  const ends = run.world.choose('log', ['calls', 'switch']) === 'switch';
+  const isLeftToSwitch = ends && cluster.ledger.disputedAt !== undefined && !run.members.some(hasStopped);
+  if (!isLeftToSwitch && run.members.some(hasAlarm)) await keepOne(run);
+  if (ends) await switchToChanges(run);
   await run.until('the upgrade, the timers and the effects end', async () => {
     const leader = cluster.findLeader();
     const { version, timers, effects, failures } = leader?.process.peek(() => leader.replica.requests.status()) ?? {};
@@ -66,7 +69,7 @@ async function recover(run: Run): Promise<void> {
   await run.check();
   for (const node of run.members) {
     const rows = rowsOf(node);
-    if (statusOf(node).divergence !== undefined || rows.join() !== rowsOf(run.members[0] as Node).join())
+    if (hasAlarm(node) || rows.join() !== rowsOf(run.members[0] as Node).join())
       throw new Violation(`not repaired: ${node.id}`);
     for (const [id, , , fired] of rows)
       if ((run.timed.has(id) && (fired !== 1 || !run.handlers.keys.has(id))) || !run.handlers.hasDelivered(id))
@@ -84,6 +87,8 @@ function isCaughtUp({ cluster, members }: Run): boolean {
   );
 }
 
+const hasAlarm = (node: Node): boolean => statusOf(node).divergence !== undefined;
+
 const isVoter = ({ id, group }: Node): boolean =>
   group.consensusState.configuration.voters.some((each) => each.id === id);
 
@@ -96,6 +101,22 @@ async function settle(run: Run): Promise<void> {
   await run.endCalls();
   await waitFor(run.clock, 2 * ELECTION_TIMEOUT);
   await run.until('a matching voter leads', serves);
+}
+
+/** Upgrades all nodes. The switch must end a dispute without an operator, even if the code stays nondeterministic. */
+async function switchToChanges(run: Run): Promise<void> {
+  const { cluster, world } = run;
+  const states = new Set(run.members.map((node) => rowsOf(node).join()));
+  world.count(states.size > 1 ? 'switch of differing replicas' : 'switch');
+  run.hasKept ||= cluster.ledger.disputedAt !== undefined;
+  const isRandom = run.fault === 'random' && cluster.ledger.disputedAt !== undefined && run.release.version === 1;
+  run.release = { ...run.release, endsCalls: true, mistake: isRandom ? 'random' : undefined };
+  for (const node of run.random.shuffled(cluster.running)) await restart(run, node, run.release);
+  const haveSwitched = (): boolean => run.members.every(({ replica }) => replica.machine.mode === 'changes');
+  await run.until('the log of calls ends', () => isCaughtUp(run) && haveSwitched());
+  await run.until('the switch ends the dispute', () => isCaughtUp(run) && !run.members.some(hasAlarm), 100);
+  run.book();
+  await run.endCalls();
 }
 
 async function keepOne(run: Run): Promise<void> {

@@ -1,10 +1,15 @@
 // An order moves one coin to another account by an effect. A chain of timers charges the open orders.
 import { type Context, type DeclaredApp, defineApp, effect, Table } from '@lolraft/app';
+import { asReleased } from '@lolraft/app/internal';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 
 /** The code that a node runs. */
 export interface BankBuild {
+  /** Whether it begins a log of calls, and keeps it, as 0.4.0 does. */
+  readonly logsCalls?: boolean;
   readonly version: 1 | 2;
+  /** Whether it has a named migration. */
+  readonly isMigrated?: boolean;
   /** A hot fix changes it without a new version. */
   readonly fee: number;
   /** The migration to version 2 throws for this account. */
@@ -29,6 +34,8 @@ export interface Order {
 type State = { readonly accounts: Table<string, Account> } | Database;
 
 const BILL_INTERVAL = 3_000;
+const SCHEMA = 'CREATE TABLE accounts (name TEXT PRIMARY KEY, json TEXT)';
+const MIGRATED = { schema: SCHEMA, rewrite: 'UPDATE accounts SET json = json(json)' };
 
 function load(state: State, name: string): Account {
   const stored = 'prepare' in state ? state.prepare('SELECT json FROM accounts WHERE name = ?').get(name) : undefined;
@@ -54,21 +61,21 @@ function change<I extends { readonly account: string }>(
 }
 
 export function bankApp(build: BankBuild, inSqlite: boolean, onTimer?: () => void): DeclaredApp {
-  const { version, fee, failsFor } = build;
+  const { logsCalls = false, version, isMigrated = false, fee, failsFor } = build;
   const migrateAccount = (account: Account): Account => {
     if (account.name === failsFor) throw new RangeError('this account cannot be migrated');
     return account;
   };
-  return defineApp({
+  const app: DeclaredApp = defineApp({
     name: 'bank',
     version,
-    ...(version > 1 && {
-      previous: bankApp({ ...build, version: 1 }, inSqlite, onTimer),
-      ...(inSqlite ? { migrate: () => undefined } : { migrateRows: { accounts: migrateAccount } }),
-    }),
-    state: inSqlite
-      ? sqlite('CREATE TABLE accounts (name TEXT PRIMARY KEY, json TEXT)')
-      : () => ({ accounts: new Table() }),
+    ...(version > 1 &&
+      !isMigrated && {
+        previous: bankApp({ ...build, version: 1 }, inSqlite, onTimer),
+        ...(inSqlite ? { migrate: () => undefined } : { migrateRows: { accounts: migrateAccount } }),
+      }),
+    ...(isMigrated && !inSqlite && { migrations: { rewrite: { rows: { accounts: migrateAccount } } } }),
+    state: inSqlite ? (isMigrated ? sqlite(MIGRATED) : sqlite(SCHEMA)) : () => ({ accounts: new Table() }),
     effects: { pay: effect(), charge: effect() },
     commands: {
       order: change((account, { id, to, bills }: Order & { to: string; bills: boolean }, { emit, after }) => {
@@ -91,7 +98,7 @@ export function bankApp(build: BankBuild, inSqlite: boolean, onTimer?: () => voi
         for (const id of account.open.splice(0)) emit('charge', { account: account.name, id });
         after(BILL_INTERVAL, 'bill', input);
       }),
-      // A mistake on which all replicas agree, until the deadline.
+      // In a log of calls, this is a mistake on which all replicas agree, until the deadline.
       bid: change((account, { deadline }: { account: string; deadline: number }) => {
         if (Date.now() > deadline) throw new RangeError('the auction has ended');
         return ++account.bids;
@@ -99,4 +106,5 @@ export function bankApp(build: BankBuild, inSqlite: boolean, onTimer?: () => voi
     },
     queries: { account: (state: State, { account }: Pick<Order, 'account'>) => load(state, account) },
   } as never);
+  return logsCalls ? asReleased(app) : app;
 }

@@ -1,4 +1,4 @@
-import type { DeclaredApp, EffectRun } from '@lolraft/app';
+import type { AppStatus, DeclaredApp, EffectRun } from '@lolraft/app';
 import { shardApp } from '@lolraft/sharding/declared';
 import { SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { connect, start } from 'lolraft';
@@ -12,7 +12,7 @@ import { type Client, type ClientTarget, type Contents, KEYS, keyOf, type Servic
 interface Calls {
   readonly commands: Record<'order' | 'credit' | 'bid', (input: object, options?: object) => Promise<number>>;
   readonly queries: { account(input: object): Promise<Account> };
-  status(): Promise<{ readonly effects: number }>;
+  status(): Promise<AppStatus>;
 }
 
 interface Workers extends Calls {
@@ -70,7 +70,7 @@ export class Bank implements Service {
   }
 
   calls({ endpoints, settings }: ClientTarget): Calls {
-    const app = bankApp({ ...this.build, version: 1 }, this.inSqlite);
+    const app = bankApp({ ...this.build, version: 1, isMigrated: false }, this.inSqlite);
     const options = { cluster: settings.name, log: (line: string) => this.#world.log(line) };
     return (this.hasShards
       ? connect(sharded(app), endpoints, options)

@@ -5,6 +5,7 @@ import { Machine, NodeProcess } from './machine.js';
 import { Staging } from './staging.js';
 import type { World } from './world.js';
 
+/** The machines of a cluster, unless it lists more members. */
 export const MAX_NODES = 5;
 
 /** The options that all members share. Times are in milliseconds. */
@@ -76,7 +77,7 @@ export class Cluster<N extends RunningNode = RunningNode> {
   readonly #launch: Launch<N>;
 
   constructor(world: World, settings: ClusterSettings, launch: Launch<N>) {
-    const ids = Array.from({ length: MAX_NODES }, (_, index) => nodeId(`n${index + 1}`));
+    const ids = Array.from({ length: Math.max(MAX_NODES, settings.size) }, (_, index) => nodeId(`n${index + 1}`));
     const owner = `c${++world.clusters}`;
     const { domain = owner } = settings;
     this.world = world;

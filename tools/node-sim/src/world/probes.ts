@@ -1,11 +1,11 @@
 // The bundle wraps three classes of the product in these functions, so that checks reach objects that `start` hides.
 import type { Replica, Watchdog } from '@lolraft/app/internal';
-import type { ShardApp } from '@lolraft/sharding';
+import type { ShardableApp, ShardApp } from '@lolraft/sharding';
 import { type Runtime, runtime } from '../runtime/current.js';
 
 interface Probes {
   replica?(replica: Replica): void;
-  shard?(app: ShardApp): void;
+  shard?(app: ShardApp, wrapped: ShardableApp): void;
   /** The node's service has accepted a notice of another member's watchdog. */
   notice?(payload: Uint8Array): void;
 }
@@ -32,11 +32,10 @@ export function probeReplica(Base: typeof Replica): typeof Replica {
   return class extends Base {
     constructor(...[app, options]: ConstructorParameters<typeof Replica>) {
       // Without a folder, SQLite stays in memory, and needs no thread. Nor does the watchdog write a file.
-      const hasLimits = 'replicate' in app;
       super(app, {
         ...options,
         folder: undefined,
-        incidents: hasLimits ? options.incidents && Object.assign(options.incidents, { file: undefined }) : undefined,
+        incidents: options.incidents && Object.assign(options.incidents, { file: undefined }),
       });
       probes.get(runtime())?.replica?.(this);
     }
@@ -47,7 +46,7 @@ export function probeShardApp(Base: typeof ShardApp): typeof ShardApp {
   return class extends Base {
     constructor(...parameters: ConstructorParameters<typeof ShardApp>) {
       super(...parameters);
-      probes.get(runtime())?.shard?.(this);
+      probes.get(runtime())?.shard?.(this, parameters[0]);
     }
   };
 }

@@ -104,7 +104,11 @@ export class World {
 
   /** Picks a value, unless the command line has. */
   choose<T extends string>(name: string, values: readonly T[], allowed = values): T {
-    const picked = this.random.pick(values);
+    return this.override(name, this.random.pick(values), allowed);
+  }
+
+  /** `choose` for a value that the caller has picked. */
+  override<T extends string>(name: string, picked: T, allowed: readonly T[]): T {
     const [value = picked] = this.#fixed(name, allowed) ?? [];
     this.chosen.push(`${name}=${value}`);
     return value;
