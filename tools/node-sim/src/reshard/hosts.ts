@@ -9,7 +9,7 @@ import { Owners } from '../world/owners.js';
 import { probes } from '../world/probes.js';
 import { runAsReleased } from '../world/released.js';
 import { create } from '../world/runbooks.js';
-import type { World } from '../world/world.js';
+import { attempt, type World } from '../world/world.js';
 import { appOf, type Build, type Reading, type Write } from './app.js';
 
 /** The highest format of a message that 0.4.0 reads. The format is the third byte. */
@@ -49,8 +49,13 @@ export class Hosts extends Rollout<Build, Host> {
     this.client = this.#connect();
   }
 
-  get replicas(): Replica[] {
-    return this.cluster.running.flatMap((host) => host.replicas());
+  /** Waits until the condition holds for the running replicas of each shard. A group without keys does not count. */
+  untilEachShard(what: string, holds: (replicas: Replica[]) => boolean): Promise<void> {
+    return this.world.until(what, async () => {
+      const map = await attempt(this.client.admin.map());
+      const replicas = this.cluster.running.flatMap((host) => host.replicas());
+      return map?.shards.every(({ group }) => holds(replicas.filter(({ host }) => host?.group === group))) === true;
+    });
   }
 
   /** Loses all hosts, and restores the file on three new ones that run the newest release. */

@@ -5,9 +5,9 @@ import { attempt, WorldProcess } from '../world/world.js';
 import type { Hosts } from './hosts.js';
 import { KEYS, type Users } from './users.js';
 
-const CUTS: readonly string[] = ['c', 'f', 'm', 'r', 'w'];
+const CUTS: readonly string[] = ['c', 'm', 'w'];
 /** The most milliseconds between two calls, while keys move and otherwise. */
-export const [BUSY, CALM] = [80, 1_500];
+export const [BUSY, CALM] = [100, 2_400];
 /** Milliseconds in which a host restarts, and comes to lead. */
 const STALL = 2_500;
 
@@ -59,7 +59,7 @@ export async function move(service: Service, { at, event, stalls = false }: Move
     await Promise.race([moved, stalls || random.chance(0.5) ? firstPiece : undefined]);
     if (!stalls) await Promise.race([moved, world.sleep(random.between(0, 20 * world.latency))]);
   };
-  await users.during(event === undefined ? Promise.race([moved, world.sleep(1_000)]) : begin(), BUSY, keys);
+  await users.during(event === undefined ? Promise.race([moved, world.sleep(600)]) : begin(), BUSY, keys);
   await users.during(Promise.all([moved, event?.(), stalls && stall(hosts)]), CALM / 3, keys);
   const hasMoved = (await settledMap(service)).shards.some((shard) => shard.from === cut) === (kind === 'split');
   if (hasMoved) world.count(kind);

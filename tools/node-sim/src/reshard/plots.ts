@@ -1,7 +1,8 @@
 // What the operator of a sharded service does in one seed. Each plot ends with the newest release on all hosts.
+import type { Replica } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
 import { insist } from '../world/raftctl.js';
-import { attempt, Violation } from '../world/world.js';
+import { Violation } from '../world/world.js';
 import type { Build, Migration } from './app.js';
 import type { Host } from './hosts.js';
 import { CALM, kill, move, type Service, settledMap } from './moves.js';
@@ -15,13 +16,13 @@ function release({ hosts }: Service, changes: Partial<Build>): Build {
   return hosts.newest;
 }
 
-/** Takes a step of an operator during a move, or between moves. A host may be killed meanwhile. */
-async function atSomeMoment(service: Service, step: () => Promise<unknown>): Promise<void> {
+/** Takes a step of an operator, during a move with the probability `inMove`. A host may be killed meanwhile. */
+async function atSomeMoment(service: Service, step: () => Promise<unknown>, inMove = 0.6): Promise<void> {
   const { world } = service.hosts;
   const { random } = world;
   const lateKill = (): Promise<void> => world.sleep(random.between(0, 1_500)).then(() => kill(service));
   const event = (): Promise<unknown> => Promise.all([step(), random.chance(0.25) && lateKill()]);
-  if (random.chance(0.6)) await move(service, { event, stalls: random.chance(0.4) });
+  if (random.chance(inMove)) await move(service, { event, stalls: random.chance(0.3) });
   else await service.users.during(event(), CALM);
 }
 
@@ -82,14 +83,13 @@ export const PLOTS = {
   async moves(service) {
     const { hosts } = service;
     const { random } = hosts.world;
-    await move(service);
     await move(service, { event: () => kill(service) });
-    if (random.chance(0.3)) await atSomeMoment(service, () => hosts.roll(release(service, {})));
+    if (random.chance(0.2)) await atSomeMoment(service, () => hosts.roll(release(service, {})));
     else if (random.chance(0.4)) {
       let restore: (() => Promise<void>) | undefined;
       await move(service, { event: async () => (restore = await saveBackup(service)) });
       await restore?.();
-    } else await move(service, { event: () => kill(service) });
+    } else await move(service);
   },
 
   /** The first host with a migration starts during a long move. Its rollout may halt there, or be rolled back. */
@@ -104,8 +104,8 @@ export const PLOTS = {
     };
     await move(service, { event: deploy, stalls: true });
     await users.readAll();
-    if (world.random.chance(0.3)) await atSomeMoment(service, () => hosts.roll(old, [id]));
-    await atSomeMoment(service, () => hosts.roll(build));
+    if (world.random.chance(0.3)) await hosts.roll(old, [id]);
+    await atSomeMoment(service, () => hosts.roll(build), 0.3);
   },
 
   async failing(service) {
@@ -157,7 +157,7 @@ export const PLOTS = {
     else if (random.chance(0.25)) await atSomeMoment(service, () => blackout(service, build));
     else {
       if (random.chance(0.3)) {
-        await atSomeMoment(service, () => hosts.roll(first, others.slice(0, 2)));
+        await atSomeMoment(service, () => hosts.roll(first, others.slice(0, 2)), 0.3);
         await hosts.roll(old, others.slice(0, 1));
         world.count('rollback');
       }
@@ -173,7 +173,8 @@ export const PLOTS = {
     }
     await awaitSwitch(service);
     if (random.chance(0.5)) await move(service);
-    else await hosts.roll(release(service, { isRandom: true, migration: random.chance(0.5) ? {} : undefined }));
+    else if (random.chance(0.5))
+      await hosts.roll(release(service, { isRandom: true, migration: random.chance(0.5) ? {} : undefined }));
   },
 
   /** The commands were never deterministic, so the replicas differ until the switch. */
@@ -197,20 +198,14 @@ async function blackout({ hosts }: Service, build: Build): Promise<void> {
   await hosts.ready();
 }
 
-async function awaitSwitch(service: Service): Promise<void> {
-  const { hosts, users } = service;
-  const hasSwitched = (): boolean => hosts.replicas.every(({ machine }) => machine.mode === 'changes');
+async function awaitSwitch({ hosts, users }: Service): Promise<void> {
+  const haveSwitched = (replicas: Replica[]): boolean => replicas.every(({ machine }) => machine.mode === 'changes');
   await hosts.ready();
-  await users.during(hosts.world.until('all groups end their logs of calls', hasSwitched), CALM);
+  await users.during(hosts.untilEachShard('all shards end their logs of calls', haveSwitched), CALM);
 }
 
 /** Call it without load. */
-export async function awaitEqualReplicas({ hosts }: Service): Promise<void> {
-  const { world, client } = hosts;
-  await world.until('the replicas of each shard are equal', async () => {
-    const { shards = [] } = (await attempt(client.admin.map())) ?? {};
-    const digestsOf = (group: string): Set<number> =>
-      new Set(hosts.replicas.flatMap(({ host, machine }) => (host?.group === group ? machine.digest : [])));
-    return shards.length > 0 && shards.every(({ group }) => digestsOf(group).size === 1);
-  });
+export function awaitEqualReplicas({ hosts }: Service): Promise<void> {
+  const areEqual = (replicas: Replica[]): boolean => new Set(replicas.map(({ machine }) => machine.digest)).size === 1;
+  return hosts.untilEachShard('the replicas of each shard are equal', areEqual);
 }

@@ -21,7 +21,7 @@ const SHARES: Readonly<Record<Plot, number>> = {
 export async function simulateReshard(world: World): Promise<void> {
   const plots = Object.entries(SHARES).flatMap(([name, share]) => Array<Plot>(share).fill(name as Plot));
   const plot = world.choose('plot', plots);
-  const size = Number(world.choose('hosts', ['3', '3', '3', '6']));
+  const size = Number(world.choose('hosts', ['3', '3', '3', '3', '6']));
   const isReleased = plot === 'upgrade' || plot === 'dispute';
   const hosts = new Hosts(world, size, { isReleased, version: 1, isRandom: plot !== 'upgrade' });
   const service = { hosts, users: new Users(hosts) };

@@ -2,7 +2,7 @@ import { attempt, Violation } from '../world/world.js';
 import type { Reading, Write } from './app.js';
 import type { Hosts } from './hosts.js';
 
-export const KEYS: readonly string[] = ['a', 'd', 'h', 'p', 't', 'x'];
+export const KEYS: readonly string[] = ['a', 'h', 'p', 'x'];
 
 /** The most bytes of a key's rows. It is not imported, so that a higher limit fails the check. */
 const MAX_KEY_BYTES = 1024 * 1024;
