@@ -1,13 +1,14 @@
 import { randomUUID } from 'node:crypto';
+import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { defineApp } from 'lolraft';
 import type { Database } from '../src/index.js';
 import { Recording } from '../src/sql/recording.js';
 import { ROWS, sqlApp } from './support/app.js';
-import { type Call, ChangesReplica } from './support/changes-replica.js';
+import { ChangesReplica } from './support/changes-replica.js';
 import { createFile } from './support/plain.js';
-import { TestReplica, textOf } from './support/test-replica.js';
+import { type Call, TestReplica, textOf } from './support/test-replica.js';
 
 /** A list is a transaction. */
 type Script = readonly (string | Script)[];
@@ -103,7 +104,8 @@ describe('the changes of a command in SQLite', function () {
     await using leader = await leaderOf(
       'CREATE TABLE t (id INTEGER PRIMARY KEY, v REFERENCES t DEFERRABLE INITIALLY DEFERRED)',
     );
-    const results = await leader.batch(add(0), ['later', { now: 'INSERT INTO t VALUES (1, 9)', then: '' }], add(9));
+    const entries = leader.evaluate(add(0), ['later', { now: 'INSERT INTO t VALUES (1, 9)', then: '' }], add(9));
+    const results = await leader.apply(entries);
     expect(results).to.deep.equal([[], 'SQLITE_CONSTRAINT', 'VERSION_PENDING']);
     expect(await leader.sql(ALL)).to.deep.equal([[0, 0]]);
     expect(leader.replica.machine.tasks.byId.size).to.equal(0);
@@ -182,7 +184,7 @@ describe('the changes of a command in SQLite', function () {
       listOf(listOf(call)),
       async (text, batches) => {
         await using leader = await leaderOf(text);
-        await using direct = new TestReplica(defineApp({ ...sqlApp(text), commands }), 'memory');
+        await using direct = new TestReplica(asReleased(defineApp({ ...sqlApp(text), commands })), 'memory');
         // Random values depend on the index.
         await direct.batch(...leader.log.map((): Call => ['script', []]));
         for (const calls of batches) expect(await leader.batch(...calls)).to.deep.equal(await direct.batch(...calls));
