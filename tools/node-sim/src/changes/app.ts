@@ -161,7 +161,8 @@ export function appOf(build: Build, inSqlite: boolean, fail: (message: string) =
       const token = `token-${(isDeterministic ? context.uuid() : randomUUID()).slice(-12)}`;
       const row = { position: (last?.position ?? -1) + 1, token, previous: last?.token ?? '', input };
       const text = isDeterministic ? '.' : `😀${Date.now()}`.repeat(variant);
-      store(state, row, input.kind === 'large' ? text.padEnd(MAX_ENTRY_BYTES) : text);
+      // A large command in a log of calls would hold the switch back.
+      store(state, row, input.kind === 'large' && !isDeterministic ? text.padEnd(MAX_ENTRY_BYTES) : text);
       const loop = input.kind === 'throws' && input.id.endsWith('f') ? () => lastRows(state, 1) : undefined;
       onRun?.({ kind, name: `${kind === 'timer' ? kind : 'add'}${number}`, input, token, loop });
       if (input.kind === 'plain') return row;

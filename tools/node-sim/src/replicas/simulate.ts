@@ -6,6 +6,8 @@ import { checkArchive, checkDisputedArchive } from './archive.js';
 import { Run } from './run.js';
 
 const STEPS = 10;
+/** In the path of a snapshot: the store of the backup before the switch, and that of a state before its repair. */
+const [BACKUP, REPLACED] = [`/${'0'.repeat(31)}1/`, `/${'0'.repeat(32)}/`];
 
 /** An app with a log of calls goes through deploys, faults and repairs, while its replicas may differ. */
 export async function simulateReplicas(world: World): Promise<void> {
@@ -106,15 +108,25 @@ async function settle(run: Run): Promise<void> {
 /** Upgrades all nodes. The switch must end a dispute without an operator, even if the code stays nondeterministic. */
 async function switchToChanges(run: Run): Promise<void> {
   const { cluster, world } = run;
-  const states = new Set(run.members.map((node) => rowsOf(node).join()));
-  world.count(states.size > 1 ? 'switch of differing replicas' : 'switch');
-  run.hasKept ||= cluster.ledger.disputedAt !== undefined;
-  const isRandom = run.fault === 'random' && cluster.ledger.disputedAt !== undefined && run.release.version === 1;
+  const isDisputed = cluster.ledger.disputedAt !== undefined;
+  const before = new Map(run.members.map((node) => [node.id, rowsOf(node)]));
+  world.count(new Set([...before.values()].map(String)).size > 1 ? 'switch of differing replicas' : 'switch');
+  run.hasKept ||= isDisputed;
+  const isRandom = run.fault === 'random' && isDisputed && run.release.version === 1;
   run.release = { ...run.release, endsCalls: true, mistake: isRandom ? 'random' : undefined };
   for (const node of run.random.shuffled(cluster.running)) await restart(run, node, run.release);
   const haveSwitched = (): boolean => run.members.every(({ replica }) => replica.machine.mode === 'changes');
   await run.until('the log of calls ends', () => isCaughtUp(run) && haveSwitched());
   await run.until('the switch ends the dispute', () => isCaughtUp(run) && !run.members.some(hasAlarm), 100);
+  for (const node of run.members) {
+    const prices = new Map(rowsOf(node).map(([id, price]) => [id, price]));
+    const isReplaced = isDisputed && before.get(node.id)?.some(([id, price]) => prices.get(id) !== price) === true;
+    const paths = [...node.process.machine.stores.bucket.whole.keys()];
+    for (const store of isReplaced ? [BACKUP, REPLACED] : [BACKUP])
+      if (!paths.some((path) => path.includes(store)))
+        throw new Violation(`lost state: ${node.id} has not saved its own`);
+    if (isReplaced) world.count('replaced state');
+  }
   run.book();
   await run.endCalls();
 }

@@ -51,7 +51,7 @@ export async function move(service: Service, { at, event, stalls = false }: Move
     hosts.onImport = (): void => operator.input(resolve);
   });
   const request = client.admin[kind](cut, { timeout: 60_000 }).catch((error: unknown) => {
-    if (error instanceof AppError && error.appCode === 'SHARD_MOVE_CANCELLED') world.count('cancelled move');
+    if (error instanceof AppError) world.count(error.appCode);
     throw error;
   });
   const moved = attempt(request);

@@ -18,7 +18,8 @@ export class Machine {
   readonly folder: string;
   /** The addresses that it cannot reach. */
   readonly cuts = new Set<string>();
-  stores: { readonly disk: SimDisk; readonly snapshots: SimSnapshotStorage };
+  /** `bucket` has the contents of `snapshots`. */
+  stores: { readonly disk: SimDisk; readonly snapshots: SimSnapshotStorage; readonly bucket: MemorySnapshotBucket };
   /** Milliseconds by which its date is ahead. */
   skew = 0;
   /** Of its next processes. */
@@ -45,9 +46,11 @@ export class Machine {
 
   #emptyStores(): Machine['stores'] {
     const { kernel } = this.world;
+    const bucket = new MemorySnapshotBucket();
     return {
+      bucket,
       disk: new SimDisk(kernel, this.index, QUICK_DISK),
-      snapshots: new SimSnapshotStorage(kernel, new MemorySnapshotBucket(), QUICK_SNAPSHOTS),
+      snapshots: new SimSnapshotStorage(kernel, bucket, QUICK_SNAPSHOTS),
     };
   }
 }
