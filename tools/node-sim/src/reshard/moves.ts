@@ -44,7 +44,9 @@ export async function move(service: Service, { at, event, stalls = false }: Move
   const cut = at ?? random.pick(starts.length > 1 && random.chance(0.6) ? starts.slice(1) : CUTS);
   const kind = starts.includes(cut) ? 'merge' : 'split';
   const [from = '', to] = [starts.findLast((each) => each < cut), starts.find((each) => each > cut)];
-  const keys = KEYS.filter((key) => key >= from && (to === undefined || key < to));
+  const affected = KEYS.filter((key) => key >= from && (to === undefined || key < to));
+  // A write makes the move copy its key again, which would hide what has happened to the first copy.
+  const keys = stalls && affected.length > 1 ? affected.slice(0, -1) : affected;
   world.log(`== ${kind} at ${cut}`);
   const firstPiece = new Promise<void>((resolve) => {
     const operator = new WorldProcess(world);
