@@ -21,7 +21,7 @@ describe('more seeds of the simulation of whole nodes', function () {
   });
 
   it('restore the kept state, although restarts have brought many backups', () => {
-    expectToPass('--scenario replicas --service sqlite --fault random --seeds 156');
+    expectToPass('--scenario replicas --service sqlite --fault random --log calls --seeds 156');
   });
 
   it('reach the rare paths of a log of changes', () => {

@@ -4,10 +4,10 @@ import { expectToPass, simulate } from './support/command.js';
 
 // Each run of CI has these seeds, which take about a minute of one core.
 describe('the simulation of whole nodes', () => {
-  it('passes its first seeds, which choose a log of changes too', () => {
+  it('passes its first seeds, among them both services of the scenario changes', () => {
     const output = simulate('--seeds 1..23');
     expect(/^23 passed, 0 failed$/m.test(output), output).to.equal(true);
-    for (const service of ['memory', 'sqlite']) expect(output).to.include(`scenario=changes service=${service})`);
+    for (const service of ['memory', 'sqlite']) expect(output).to.include(`scenario=changes service=${service} `);
   });
 
   it('waits for a merge that the last uploads of a burst make necessary', () => {

@@ -113,13 +113,14 @@ export const PLOTS = {
     await correct(service, await deployFailing(service, key, { failsFor: key }));
   },
 
-  /** The correction creates fewer tables than the form that has succeeded in the second shard. */
+  /** The correction creates fewer tables than the form that has succeeded in the second shard, which then moves. */
   async otherTables(service) {
     const { hosts, users } = service;
     const id = await deployFailing(service, 'a', { failsFor: 'a', hasNotes: true });
     await hosts.roll(release(service, { migration: {} }), [id]);
     await users.readAll();
     await move(service, { at: 'm' });
+    await move(service, { at: 'w' });
     await hosts.roll(hosts.newest);
   },
 
