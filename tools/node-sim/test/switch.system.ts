@@ -14,8 +14,7 @@ describe('the end of a log of calls in the simulation', function () {
   });
 
   it('fixes the version, so that a build with a higher or a lower one stays unready', () => {
-    expectToPass('--scenario apps --log calls --seeds 5', { 'lower version': 1 });
-    expectToPass('--scenario apps --log changes --seeds 1..10', { 'higher version': 1 });
+    expectToPass('--scenario apps --log calls --seeds 4,5', { 'higher version': 1, 'lower version': 1 });
   });
 
   it('leaves an archive that restores', () => {

@@ -102,7 +102,7 @@ async function run<S>(fleet: AppFleet<S>): Promise<void> {
 
 /** Upgrades from 0.4.0, perhaps together with a new version. Later builds keep that version, without `previous`. */
 async function endCalls<S>(fleet: AppFleet<S>): Promise<void> {
-  const version = fleet.plan.pick([1, 2]);
+  const version = fleet.world.random.pick([1, 2]);
   await fleet.roll({ version, hasPrevious: version > 1, migrations: [] });
   await awaitSwitch(fleet);
   fleet.releases[0] = { version, migrations: [] };
