@@ -45,6 +45,15 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   readonly endpoints: () => readonly string[];
 }
 
+/** A dozen health checks read the report at each survey, and it visits every group of the host. */
+function oncePerTurn(read: () => LocalReport): () => LocalReport {
+  let report: LocalReport | undefined;
+  return () => {
+    if (report === undefined) queueMicrotask(() => (report = undefined));
+    return (report ??= read());
+  };
+}
+
 /** @throws {InvalidArgumentError} */
 export function nodeParts<A extends DeclaredApp>(
   sharded: AppWithKeys<A>,
@@ -57,11 +66,12 @@ export function nodeParts<A extends DeclaredApp>(
   const app = hostShardedApp(sharded, { ...others, log });
   const failures = new FailureReporter(log);
   let composed: ShardRuntime | undefined;
+  const readReport = oncePerTurn(() => app.localReport(composed?.ownGroups));
   return {
     handle: app.handle,
     cron: app.cron,
     localReport() {
-      const report = app.localReport(composed?.ownGroups);
+      const report = readReport();
       const obstacles = composed?.switchObstacles ?? [];
       if (obstacles.length === 0) return report;
       return { ...report, switchProblem: `the logs of calls cannot end yet, because ${obstacles.join('; ')}` };
