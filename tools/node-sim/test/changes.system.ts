@@ -29,7 +29,7 @@ describe('an app that is not deterministic in the simulation', () => {
       'retried commit, stale leader',
     ];
     const least = Object.fromEntries(situations.map((situation) => [situation, 1]));
-    expectToPass('--scenario changes --actions block --seeds 5,7,9,11,14', least);
+    expectToPass('--scenario changes --actions block --seeds 4,5,7,9,11,14', least);
   }).timeout(300_000);
 
   it('has no election and ends no process for an endless loop over the state, with the default limits', () => {
