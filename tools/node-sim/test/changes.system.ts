@@ -1,9 +1,9 @@
 import { describe, it } from 'mocha';
 import { expectToPass } from './support/command.js';
 
-describe('an app that replicates changes in the simulation', () => {
-  it('keeps its guarantees through the move from calls, and sessions that expire in flight', () => {
-    expectToPass('--scenario changes --actions expire --seeds 1..2', { 'moved over': 1, 'stale entry': 1 });
+describe('an app that is not deterministic in the simulation', () => {
+  it('keeps its guarantees through the switch from calls, and sessions that expire in flight', () => {
+    expectToPass('--scenario changes --actions expire --seeds 1..2', { switch: 1, 'stale entry': 1 });
   }).timeout(300_000);
 
   it('loses no write that followers could not apply, and serves nothing from those', () => {
@@ -29,7 +29,7 @@ describe('an app that replicates changes in the simulation', () => {
       'retried commit, stale leader',
     ];
     const least = Object.fromEntries(situations.map((situation) => [situation, 1]));
-    expectToPass('--scenario changes --actions block --seeds 5,7,9,11,14', least);
+    expectToPass('--scenario changes --actions block --seeds 4,5,7,9,11,14', least);
   }).timeout(300_000);
 
   it('has no election and ends no process for an endless loop over the state, with the default limits', () => {

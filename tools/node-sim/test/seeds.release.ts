@@ -21,7 +21,7 @@ describe('more seeds of the simulation of whole nodes', function () {
   });
 
   it('restore the kept state, although restarts have brought many backups', () => {
-    expectToPass('--scenario replicas --service sqlite --fault random --seeds 156');
+    expectToPass('--scenario replicas --service sqlite --fault random --log calls --seeds 156');
   });
 
   it('reach the rare paths of a log of changes', () => {
@@ -37,7 +37,7 @@ describe('more seeds of the simulation of whole nodes', function () {
       'interrupted migration',
       'snapshot in migration',
       'unmerged branch',
-      'moved over',
+      'switch',
       'restore',
       ...['query', 'watch', 'handler', 'snapshot', 'error'].map((what) => `checked ${what}`),
     ];
