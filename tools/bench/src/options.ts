@@ -30,8 +30,7 @@ const GOALS_PARTS = [
   'unused',
   'watches',
   'sqlite-watches',
-  'floors',
-  'changes',
+  'floor',
   'limits',
 ] as const;
 export type GoalsPart = (typeof GOALS_PARTS)[number];

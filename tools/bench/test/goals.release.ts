@@ -32,7 +32,7 @@ describe('--goals', function () {
   it('compares apps and kvs with a built checkout, and leaves no data', () => {
     const { path: data } = makeDataFolder(undefined, 'goals');
     const output = bench('--goals', 'older', '--against', REPO, '--data', data);
-    expect(output.match(row('.+, concurrency (256|1)')), output).to.have.length(11);
+    expect(output.match(row('.+, concurrency (256|1)')), output).to.have.length(12);
     expect(output).to.include(` with Node ${process.version}`);
     expect(readdirSync(data)).to.deep.equal([]);
   });
@@ -57,8 +57,9 @@ describe('--goals', function () {
     expect(stdout, stderr).to.match(/^4 +app +\d/m);
   });
 
-  it('measures the floors', () => {
-    expect(bench('--goals', 'floors', '--against', REPO)).to.include('| floor, writes/s, concurrency 256 |');
+  it('measures the floor of kvs', function () {
+    if (etcdVersion() === undefined) this.skip();
+    expect(bench('--goals', 'floor')).to.include('| floor of kvs, concurrency 256 |');
   });
 
   it('compares calls with time limits and without', () => {
@@ -67,14 +68,6 @@ describe('--goals', function () {
         row('(writes|reads|1,000 rows of SQL), concurrency (256|16|1)', String.raw`\d+ / \d+`),
       ),
     ).to.have.length(5);
-  });
-
-  it('compares a log of changes with one of calls', () => {
-    expect(
-      bench('--goals', 'changes').match(
-        row('(realistic app|Drizzle|plain SQL)', String.raw`\d+ / \d+ \| [\d.,]+ / [\d.,]+`),
-      ),
-    ).to.have.length(3);
   });
 
   it('compares kvs with and without continuous backup', () => {

@@ -61,7 +61,7 @@ class Round {
   }
 }
 
-describe('a nondeterministic app that replicates changes under faults', function () {
+describe('a nondeterministic app under faults', function () {
   this.timeout(900_000 + SECONDS * 1_000);
 
   for (const [kind, app] of Object.entries(STAMPED_MAPS))

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { asReleased } from '@lolraft/app/internal';
 import { sqlite } from '@lolraft/app-sqlite';
 import { freePort, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -30,8 +31,10 @@ describe('raftctl and a declared app', function () {
     },
     queries: { count: (state) => state.count },
   });
-  const run = (consensus = {}) =>
-    start({ id: 'n1', members: { n1: address }, app, folder, consensus, endOnSignals: false, log: () => undefined });
+  const runCalls = (consensus = {}) => {
+    const options = { id: 'n1', members: { n1: address }, folder, consensus, endOnSignals: false };
+    return start({ ...options, app: asReleased(app), log: () => undefined });
+  };
 
   beforeEach(async () => {
     folder = mkdtempSync(path.join(tmpdir(), 'lol-app-repairs-'));
@@ -40,8 +43,8 @@ describe('raftctl and a declared app', function () {
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('log skip turns the timer of the entry into a failure, so that it does not fire again', async () => {
-    const first = await run();
+  it('log skip turns a timer in a log of calls into a failure, so that it does not fire again', async () => {
+    const first = await runCalls();
     const key = await first.commands.later();
     await until(() => counter.runs === 1, 'the timer');
     // Unlike close, this takes no snapshot.
@@ -57,7 +60,7 @@ describe('raftctl and a declared app', function () {
       'it fired a timer',
     );
 
-    await using node = await run();
+    await using node = await runCalls();
     expect(await node.status()).to.include({ timers: 0, failures: 1 });
     expect((await node.failures())[0]).to.include({ key, name: 'add' });
     expect([counter.runs, await node.queries.count()]).to.deep.equal([1, 0]);
@@ -70,7 +73,7 @@ describe('raftctl and a declared app', function () {
     const before = { n1: address, n2: await at(), n3: await at() };
     const old = await Promise.all(Object.keys(before).map((id) => open(id, before)));
     await old[0]?.commands.add();
-    await until(() => counter.runs === 3, 'all nodes have the write');
+    expect(await Promise.all(old.map(({ queries }) => queries.count()))).to.deep.equal([1, 1, 1]);
     await old[0]?.close();
     // The nodes that will be lost go on to higher terms than the survivor knows.
     const term = () => Math.max(...old.slice(1).map(({ raft }) => raft.status().term));
@@ -112,7 +115,7 @@ describe('raftctl and a declared app', function () {
         queries: { payments: (db) => db.prepare('SELECT cents FROM payments').all() },
       });
       const options = { sqlite: SQLITE_BINDING, endOnSignals: false, timeout: 60_000, log: () => undefined };
-      return start({ id, members, app: bank, folder: path.join(folder, id), ...options, ...more });
+      return start({ id, members, app: asReleased(bank), folder: path.join(folder, id), ...options, ...more });
     };
     const fees = { n1: 20, n2: 30 } as Record<string, number>;
     const nodes = await Promise.all([open('n1', 20), open('n2', 30)]);
@@ -176,30 +179,14 @@ describe('raftctl and a declared app', function () {
     expect(await node.commands.add()).to.equal(2);
   });
 
-  it('compact lets the code drop its previous version', async () => {
-    const open = (code: typeof app) =>
-      start({ id: 'n1', members: { n1: address }, app: code, folder, endOnSignals: false, log: () => undefined });
-    const ctl = async (...words: string[]) => (await raftctl(...words, '--endpoints', address)).stdout;
-    await using first = await open(app);
-    await first.commands.add();
-    await first.raft.shutdown();
-    await using second = await open(defineApp({ ...app, version: 2, previous: app }));
-    await until(async () => (await second.status()).version === 2, 'the upgrade');
-    expect(await ctl('status')).to.include('the code must keep the versions from 1 on');
-    expect(await ctl('compact', '--no-erase')).to.include('must keep the versions from 2 on');
-    await second.raft.shutdown();
-    await using third = await open(defineApp({ ...app, version: 2 }));
-    expect(await third.commands.add()).to.equal(2);
-  });
-
   it('snapshot save warns if the replica differs', async () => {
-    const first = await run();
+    const first = await runCalls();
     await first.commands.add();
     await first.raft.shutdown();
     await first.close();
 
     counter.step = 2;
-    await using node = await run({ repair: false });
+    await using node = await runCalls({ repair: false });
     await until(() => node.raft.status().divergence !== undefined, 'the alarm');
     const { stderr } = await raftctl('snapshot', 'save', '--node', address, path.join(folder, 'backup'));
     expect(stderr).to.include('this backup may have a wrong state');

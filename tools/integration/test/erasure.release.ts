@@ -4,8 +4,8 @@ import { checkErasure } from './support/erasure.js';
 describe('raftctl compact erases deleted text', function () {
   this.timeout(120_000);
 
-  it('on SQLite with a log of changes', () => checkErasure('sqlite', 'changes', 'wal'));
-  it('on SQLite with a log of calls in RocksDB', () => checkErasure('sqlite', 'calls', 'rocksdb'));
-  it('in memory with a log of changes in RocksDB', () => checkErasure('memory', 'changes', 'rocksdb'));
-  it('in memory with a log of calls', () => checkErasure('memory', 'calls', 'wal'));
+  it('on SQLite', () => checkErasure('sqlite', 'wal'));
+  it('on SQLite with the log in RocksDB', () => checkErasure('sqlite', 'rocksdb'));
+  it('in memory', () => checkErasure('memory', 'wal'));
+  it('in memory with the log in RocksDB', () => checkErasure('memory', 'rocksdb'));
 });

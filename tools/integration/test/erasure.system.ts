@@ -44,7 +44,6 @@ describe('raftctl compact', function () {
     const open = (more: Record<string, string>) => {
       const app = defineApp({
         name: 'places',
-        replicate: 'changes',
         state: sqlite({ schema, ...more }),
         commands: { exec: (db, sql: string) => db.exec(sql) },
       });

@@ -20,18 +20,14 @@ describe('an app whose cluster raftctl init has begun at the highest version', f
   this.timeout(120_000);
   useCluster();
 
-  for (const [log, migrations] of [
-    ['calls', undefined],
-    ['changes', []],
-  ] as const)
-    it(`works with a log of ${log}, also after a restart`, async () => {
-      const run = (id: string) => start({ ...options(id), app: notes('memory', migrations && []) });
-      const node = await create(run);
-      await node.commands.add(1, { idempotencyKey: 'first' });
-      expect(node.raft.status().clusterVersion).to.equal(CLUSTER_VERSION_MAX);
-      await cluster.stop('n1');
-      expect(await cluster.adopt(await run('n1')).queries.all()).to.deep.equal([1]);
-    });
+  it('works, also after a restart', async () => {
+    const run = (id: string) => start({ ...options(id), app: notes('memory', []) });
+    const node = await create(run);
+    await node.commands.add(1, { idempotencyKey: 'first' });
+    expect(node.raft.status().clusterVersion).to.equal(CLUSTER_VERSION_MAX);
+    await cluster.stop('n1');
+    expect(await cluster.adopt(await run('n1')).queries.all()).to.deep.equal([1]);
+  });
 
   it('works with shards, whose directory has that version too', async () => {
     const counts = defineApp({

@@ -22,7 +22,7 @@ import {
   useCluster,
 } from './support/operating-changes.js';
 
-describe('operating an app that replicates changes', function () {
+describe('operating a declared app', function () {
   this.timeout(120_000);
   useCluster();
 
@@ -70,26 +70,20 @@ describe('operating an app that replicates changes', function () {
     expect(await (await deploy(notes('memory', ['double']))).queries.all()).to.deep.equal([2]);
   });
 
-  it('reaches shards only through a cluster that logs calls', async () => {
+  it('reaches shards through a backup', async () => {
     await listen('n1');
-    const calls = defineApp({
+    const plain = defineApp({
       name: 'notes',
       state: () => ({ rows: new Table<string, number>() }),
       commands: { add: ({ rows }, key: string) => void rows.set(key, 1) },
       queries: { get: ({ rows }, key: string) => rows.get(key) },
     });
-    const app = shardApp(calls, { add: (key) => key, get: (key) => key });
-    const save = async (name: string): Promise<string> => {
-      await raftctl('snapshot', 'save', cluster.path(name));
-      await cluster.stop('n1');
-      rmSync(cluster.path('n1'), { recursive: true });
-      return cluster.path(name);
-    };
-    await (await deploy(defineApp({ ...calls, replicate: 'changes' }))).commands.add('a');
-    const restore = await save('changes');
-    await rejects(start({ ...cluster.options('n1'), app, restore }), /first restore it without shards/);
-    await (await deploy(calls, 'n1', { restore })).commands.add('z');
-    const file = await save('calls');
+    const app = shardApp(plain, { add: (key) => key, get: (key) => key });
+    await (await deploy(plain)).commands.add('a');
+    const file = cluster.path('backup');
+    await raftctl('snapshot', 'save', file);
+    await cluster.stop('n1');
+    rmSync(cluster.path('n1'), { recursive: true });
     const starting = start({ ...cluster.options('n1'), app, bootstrap: 'manual' });
     const [node] = await Promise.all([starting.then((each) => cluster.adopt(each)), raftctl('init', '--from', file)]);
     expect(await node.queries.get('a')).to.equal(1);

@@ -1,5 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import { rmSync } from 'node:fs';
+import { asReleased } from '@lolraft/app/internal';
 import type { Database } from '@lolraft/app-sqlite';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -15,6 +16,7 @@ import {
   deploy,
   exported,
   exportFile,
+  isOfChanges,
   itRestoresAnyPoint,
   jsonLines,
   listen,
@@ -27,7 +29,7 @@ import {
   useCluster,
 } from './support/operating-changes.js';
 
-describe('operating an app that replicates changes', function () {
+describe('operating a declared app', function () {
   this.timeout(120_000);
   useCluster();
 
@@ -46,16 +48,15 @@ describe('operating an app that replicates changes', function () {
     }
   });
 
-  it('backs up the move from calls, also if its leader has not', async () => {
+  it('backs up the end of a log of calls, also if its leader has not', async () => {
     const ids = ['n1', 'n2', 'n3'];
     await listen(...ids);
-    const previous = notes('memory');
-    const moving = notes('memory', [], { previous });
-    await Promise.all(ids.map((id) => deploy(previous, id)));
+    const app = notes('memory', []);
+    await Promise.all(ids.map((id) => deploy(asReleased(app), id)));
     await cluster.stop('n1');
-    const withoutArchive = cluster.adopt(await start({ ...cluster.options('n1'), app: moving }));
+    const withoutArchive = cluster.adopt(await start({ ...cluster.options('n1'), app }));
     await withoutArchive.commands.add(1);
-    await deploy(moving, 'n2');
+    await deploy(app, 'n2');
     await cluster.stop('n3');
     await until(
       () =>
@@ -65,23 +66,21 @@ describe('operating an app that replicates changes', function () {
         ),
       'n1 leads',
     );
-    await deploy(moving, 'n3');
-    await cluster.logged('replicates changes now');
+    await deploy(app, 'n3');
+    await cluster.logged('logs changes from now on');
     await withoutArchive.commands.add(2);
     await cluster.stop('n1');
-    const isOfMove = (name: string): boolean => /-0-\d+$/.test(name);
-    await until(() => backups().some(isOfMove), 'the backup of the move');
+    await until(() => backups().some(isOfChanges), 'the backup of the switch');
     await until(async () => (await archivedLog()).some(({ input }) => input === 2), 'the last command is archived');
     for (const id of ids) await cluster.stop(id);
-    for (const file of backups()) if (!isOfMove(file)) rmSync(file);
-    expect(await restored(notes('memory', []))).to.deep.equal([0, 1, 2]);
+    for (const file of backups()) if (!isOfChanges(file)) rmSync(file);
+    expect(await restored(app)).to.deep.equal([0, 1, 2]);
   });
 
   it('exports all fields, keys and names of a state in memory', async () => {
     await listen('n1');
     const app = defineApp({
       name: 'odd',
-      replicate: 'changes',
       state: () => ({
         since: new Date(0),
         a: new Table<string | number | [string, number]>(),

@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { hostApp } from '@lolraft/app';
+import { asReleased } from '@lolraft/app/internal';
 import { sqlite } from '@lolraft/app-sqlite';
 import { RaftNode } from '@lolraft/raft-core';
 import { ShardHost } from '@lolraft/sharding';
@@ -161,10 +162,10 @@ describe('raftctl app', function () {
     expect(entry.payload).to.have.keys('base64');
   });
 
-  for (const replicate of ['calls', 'changes'] as const)
-    it(`lists only the failures in a log of ${replicate}, and says which it cannot know`, async () => {
+  for (const log of ['calls', 'changes'] as const)
+    it(`lists only the failures in a log of ${log}, and says which it cannot know`, async () => {
       await listen(1);
-      const options = { ...cluster.options('n1'), app: defineApp({ ...shop, replicate: replicate as 'changes' }) };
+      const options = { ...cluster.options('n1'), app: log === 'calls' ? asReleased(shop) : shop };
       for (const user of ['ann', 'bob']) {
         await cluster.stop('n1');
         const { commands } = cluster.adopt(await start(options));
@@ -172,9 +173,9 @@ describe('raftctl app', function () {
         await commands.put({ user, item: 1 });
       }
       const { out, err } = await raftctl(['app', 'log', '--failed']);
-      const known = replicate === 'calls' ? ['bob'] : ['ann', 'bob'];
+      const known = log === 'calls' ? ['bob'] : ['ann', 'bob'];
       expect(out.match(/(?<=Z {2}).*/g)).to.deep.equal(known.map((user) => `refuse  "${user}" (failed: SOLD_OUT)`));
-      expect(err).to.match(replicate === 'calls' ? /does not know which commands up to index \d+/ : /^$/);
+      expect(err).to.match(log === 'calls' ? /does not know which commands up to index \d+/ : /^$/);
     });
 
   it('lists, retries and drops tasks on shards, and merges the logs of all groups', async () => {

@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
+import { asReleased } from '@lolraft/app/internal';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { connectionOf } from '@lolraft/cli';
 import { LinkProxy } from '@lolraft/raft-testkit/link';
@@ -22,7 +23,7 @@ const SCHEMA = `
   INSERT INTO orders VALUES (1, 7, 'it''s' || char(10) || 'tea'), (2, 7, NULL), (3, 8, 'jam');`;
 
 // The app's functions get a wrapper, as with Drizzle.
-const definition = {
+const shop = defineApp({
   name: 'shop',
   state: sqlite(SCHEMA, (client: Database) => ({ client })),
   commands: {
@@ -30,8 +31,7 @@ const definition = {
       client.prepare('INSERT INTO users (email, credit) VALUES (?, 0)').run(email).changes,
   },
   queries: { all: ({ client }: { client: Database }, sql: string) => client.prepare(sql).raw().all() },
-};
-const shop = defineApp({ ...definition, replicate: 'changes' });
+});
 
 describe('raftctl app sql', function () {
   this.timeout(120_000);
@@ -214,10 +214,10 @@ describe('raftctl app sql', function () {
     await startNodes(1, { allowSql: undefined });
     for (const each of [read, write]) expect((await each('SELECT 1')).err).to.include('allowSql: true');
     await cluster[Symbol.asyncDispose]();
-    const [node] = await startNodes(1, { app: defineApp(definition) });
+    const [node] = await startNodes(1, { app: asReleased(shop) });
     await node!.commands.signUp('cy');
     expect((await read('SELECT count(*) n FROM users')).out).to.equal('n\n3');
-    expect((await write('DELETE FROM users')).err).to.include("needs replicate: 'changes'");
+    expect((await write('DELETE FROM users')).err).to.include('waits until the log of calls has ended');
   });
 
   it('needs the role admin', async () => {

@@ -1,5 +1,6 @@
 // The tracer of the reference, with OpenTelemetry's SDK.
 import { rejects } from 'node:assert/strict';
+import { asReleased } from '@lolraft/app/internal';
 import { sqlite } from '@lolraft/app-sqlite';
 import { shardApp } from '@lolraft/sharding/declared';
 import { freePorts, LocalCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
@@ -11,7 +12,16 @@ import {
   SimpleSpanProcessor,
 } from '@opentelemetry/sdk-trace-node';
 import { expect } from 'chai';
-import { AppError, type DeclaredNode, defineApp, effect, RetryAfterError, start, type Tracer } from 'lolraft';
+import {
+  AppError,
+  type DeclaredApp,
+  type DeclaredNode,
+  defineApp,
+  effect,
+  RetryAfterError,
+  start,
+  type Tracer,
+} from 'lolraft';
 import { after, afterEach, before, describe, it } from 'mocha';
 import ts from 'typescript';
 import { blocksOf } from './support/pages/pages.js';
@@ -117,32 +127,28 @@ describe('a trace', function () {
   it('does not depend on the global propagator', async () => {
     // Like B3, the propagator that remains writes no traceparent.
     propagation.disable();
-    const [node] = await startAll(defineApp({ ...shop, replicate: 'changes', tracer }), 1);
+    const [node] = await startAll(defineApp({ ...shop, tracer }), 1);
     await order(node!, true);
     await expectSpans(OF_CHANGES);
   });
 
-  for (const replicate of ['changes', 'calls'] as const) {
-    const paths = replicate === 'changes' ? OF_CHANGES : OF_CALLS;
+  for (const log of ['changes', 'calls'] as const) {
+    const paths = log === 'changes' ? OF_CHANGES : OF_CALLS;
+    const withLog = (app: DeclaredApp): DeclaredApp => (log === 'calls' ? asReleased(app) : app);
 
-    it(`continues through a follower and at the next leader, with a log of ${replicate}`, async () => {
-      const nodes = await startAll(defineApp({ ...shop, replicate: replicate as 'changes', tracer }), 3);
+    it(`continues through a follower and at the next leader, with a log of ${log}`, async () => {
+      const nodes = await startAll(withLog(defineApp({ ...shop, tracer })), 3);
       const leader = () => until(() => nodes.find(({ raft }) => raft.status().role === 'leader'), 'a leader');
       await nodes[0]!.commands.done('');
       const first = await leader();
-      await order(nodes.find((node) => node !== first)!, replicate === 'changes');
+      await order(nodes.find((node) => node !== first)!, log === 'changes');
       await cluster.stop((await leader()).id);
       await expectSpans(paths);
     });
 
-    it(`continues after a restart on SQLite, with a log of ${replicate}`, async () => {
-      const app = defineApp({
-        ...shop,
-        state: sqlite('CREATE TABLE orders (id)'),
-        replicate: replicate as 'changes',
-        tracer,
-      });
-      await order((await startAll(app, 1, SQLITE_BINDING))[0]!, replicate === 'changes');
+    it(`continues after a restart on SQLite, with a log of ${log}`, async () => {
+      const app = withLog(defineApp({ ...shop, state: sqlite('CREATE TABLE orders (id)'), tracer }));
+      await order((await startAll(app, 1, SQLITE_BINDING))[0]!, log === 'changes');
       await cluster.stop('n1');
       await run(app, 'n1', SQLITE_BINDING);
       await expectSpans(paths);
@@ -151,12 +157,12 @@ describe('a trace', function () {
 
   it('continues on shards', async () => {
     const keys = { order: String, remind: String, done: String, refuse: String };
-    await order((await startAll(shardApp(defineApp({ ...shop, tracer }), keys), 1))[0]!, false);
-    await expectSpans(OF_CALLS);
+    await order((await startAll(shardApp(defineApp({ ...shop, tracer }), keys), 1))[0]!, true);
+    await expectSpans(OF_CHANGES);
   });
 
   it('comes from the options of a call rather than from the active span', async () => {
-    const [node] = await startAll(defineApp({ ...shop, replicate: 'changes', tracer }), 1);
+    const [node] = await startAll(defineApp({ ...shop, tracer }), 1);
     const options = { traceparent: `00-${'a'.repeat(32)}-${'b'.repeat(16)}-01`, tracestate: 'shop=1' };
     await inSpan('ann', () => node!.commands.done('ann', options));
     const { traceId, traceState } = exporter.getFinishedSpans()[0]!.spanContext();

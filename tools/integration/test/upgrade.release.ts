@@ -100,10 +100,18 @@ const SHARD_HOST = `
         await deploy('new', 'n1');
         await makeLeader(admin, nodeId('n1'));
         expect(await version()).to.equal(10);
-        await deploy('new', 'n2', 'n3');
-        await deploy('old', 'n1', 'n2', 'n3');
-        await deploy('new', 'n1', 'n2', 'n3');
+        // Once all hosts of an app are upgraded, its logs of calls end, and no rollback is left.
+        const isApp = program === undefined;
+        const others = isApp ? ['n2'] : ['n2', 'n3'];
+        await deploy('new', ...others);
+        await deploy('old', 'n1', ...others);
         expect(await version()).to.equal(10);
+        await deploy('new', 'n1', 'n2', 'n3');
+        if (isApp) {
+          const hasSwitched = () =>
+            cluster.nodes.some(({ id }) => cluster.log(id).includes('logs changes from now on'));
+          await until(hasSwitched, 'a log of calls ends', 120_000);
+        } else expect(await version()).to.equal(10);
         const raise = ['cluster-version', 'raise', '--yes', '--endpoints', cluster.addresses.join()];
         const raftctl = `${BUILDS.new}/apps/raftctl/bin/raftctl.cjs`;
         // The command fails until each leader is connected to the node that has just restarted.

@@ -28,11 +28,12 @@ export function olderLoads(checkout: string): OlderLoad[] {
   const [many, both] = [{ concurrency: [256] }, { concurrency: [256, 1] }];
   return [
     { name: 'realistic app', sides: app('shop-changes'), load: both },
-    { name: 'realistic app with a log of calls', sides: app('shop'), load: many },
+    { name: 'realistic app with its defaults', sides: app('shop'), load: many },
     { name: 'app with strings', sides: app('strings'), load: many },
+    { name: 'app on four shards', sides: app('strings-sharded'), load: { ...many, snapshots: 0 } },
     { name: 'reads of an app', sides: app('one-row'), load: { ...both, snapshots: 0 } },
     { name: 'shop on SQLite', sides: app('shop-sqlite'), load: many },
-    { name: 'upsert on SQLite with a log of calls', sides: app('sql'), load: many },
+    { name: 'upsert on SQLite with its defaults', sides: app('sql'), load: many },
     { name: 'writes of kvs', sides: [own, older], load: both },
     { name: 'reads of kvs', sides: [own, older], load: { ...many, reads: 1, snapshots: 0 } },
   ];

@@ -28,7 +28,7 @@ export interface Load {
 export type Side = (options: BenchOptions, defer: Defer) => Promise<Load>;
 
 /** The totals of one round of one side. CPU time is in microseconds. `NaN` means unknown. */
-type Sample = Readonly<Record<'calls' | 'seconds' | 'cpu' | 'leaderCpu' | 'snapshots', number>>;
+type Sample = Readonly<Record<'calls' | 'seconds' | 'cpu' | 'snapshots', number>>;
 
 /** One figure of each side. */
 export interface Pair {
@@ -47,8 +47,6 @@ export interface LoadComparison extends Comparison {
   readonly p99: Pair;
   /** Those that each leader has completed in its rounds. */
   readonly snapshots: Pair;
-  /** Microseconds for a call. */
-  readonly leaderCpu: Pair;
 }
 
 /** Seconds of warm-up if only the client needs one. A long one with large values would fill etcd's quota. */
@@ -154,7 +152,6 @@ export function compare(
         ratios,
         p99: pair(({ latencies }) => latencies.summary().p99),
         snapshots: pair(({ samples }) => total(samples, 'snapshots')),
-        leaderCpu: pair(({ samples }) => total(samples, 'leaderCpu') / total(samples, 'calls')),
       });
     }
     return results;
@@ -179,15 +176,11 @@ async function sample(
   grace = SNAPSHOT_GRACE_MS,
 ): Promise<Sample> {
   const leader = cluster && (await agreedLeader(cluster));
-  const totals = { calls: 0, seconds: 0, cpu: 0, leaderCpu: 0, snapshots: NaN };
+  const totals = { calls: 0, seconds: 0, cpu: 0, snapshots: NaN };
   const count = (sign: number): void => {
     totals.calls += sign * latencies.count;
     totals.seconds += (sign * performance.now()) / 1_000;
-    for (const { pid } of cluster?.nodes ?? []) {
-      const microseconds = sign * 1e6 * (processUsage(pid)?.cpu ?? NaN);
-      totals.cpu += microseconds;
-      if (pid === leader?.pid) totals.leaderCpu += microseconds;
-    }
+    for (const { pid } of cluster?.nodes ?? []) totals.cpu += sign * 1e6 * (processUsage(pid)?.cpu ?? NaN);
   };
   const lanes = new Lanes(call, concurrency);
   try {

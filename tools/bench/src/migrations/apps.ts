@@ -29,7 +29,6 @@ export function insertComments(range: Range): string {
 export function onSqlite(migrations: readonly string[]) {
   return defineApp({
     name: 'blog',
-    replicate: 'changes',
     state: sqlite({ schema: SCHEMA, ...Object.fromEntries(migrations.map((sql, i) => [`step${i}`, sql])) }),
     commands: {
       fill: (db, range: Range) => db.exec(insertComments(range)),
@@ -50,7 +49,6 @@ export function inMemory(migrations: number) {
   const like = { rows: { comments: (row: Comment): Comment => ({ ...row, likes: row.likes + 1 }) } };
   return defineApp({
     name: 'blog',
-    replicate: 'changes',
     state: () => ({ visits: 0, comments: new Table<number, Comment>() }),
     migrations: Object.fromEntries(Array.from({ length: migrations }, (_, i) => [`step${i}`, like])),
     commands: {

@@ -9,7 +9,8 @@ import { significant } from '../report/table.js';
 import { print, printTable } from './output.js';
 
 const FEW_ROWS = 1_000;
-const FILL_BATCH = 1_000;
+/** The most that one command fills, which must keep the limits of time and size. */
+const FILL_BATCH = { rows: 1_000, bytes: 2 ** 20 };
 const OPEN_CALLS = 256;
 const CALLS_IN_A_ROUND = 100;
 const ROUNDS = 7;
@@ -37,10 +38,11 @@ export async function appRows({ json, data, valueBytes }: BenchOptions, manyRows
   const node = await start({ id: 'n1', members, app, folder: path.join(folder.path, 'n1'), endOnSignals: false });
   const results: { rows: number; command: number; longestTurn: number }[] = [];
   try {
+    const batch = Math.min(FILL_BATCH.rows, Math.ceil(FILL_BATCH.bytes / valueBytes));
     let filled = 0;
     for (const rows of [FEW_ROWS, manyRows]) {
-      for (; filled < rows; filled += FILL_BATCH)
-        await node.commands.fill([filled, Math.min(rows, filled + FILL_BATCH)]);
+      for (; filled < rows; filled = Math.min(rows, filled + batch))
+        await node.commands.fill([filled, Math.min(rows, filled + batch)]);
       const longestTurn = await longestTurnDuring(() => node.raft.takeSnapshot());
       const rounds: number[] = [];
       for (let round = 0; round < ROUNDS; round++) {

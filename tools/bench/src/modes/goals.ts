@@ -1,4 +1,4 @@
-import { prepareSqlite, SQLITE_BINDING, UsageError } from '@lolraft/tool-process-kit';
+import { SQLITE_BINDING, UsageError } from '@lolraft/tool-process-kit';
 import { failureText } from '../errors.js';
 import { etcdVersion } from '../etcd/etcd-cluster.js';
 import { etcdShopSide } from '../goals/etcd-shop.js';
@@ -30,7 +30,6 @@ function rateRows(titles: Titles, name: string, results: readonly LoadComparison
     ...result,
     titles,
     what: `${name}, concurrency ${result.concurrency}`,
-    leaderCpu: undefined,
   }));
 }
 
@@ -50,8 +49,8 @@ async function againstEtcd(
   return rates([options.reads > 0 ? 'reads/s' : 'writes/s', 'lol', peer], name, [side, ETCD_PEERS[peer]], options);
 }
 
-async function againstOlder(name: string, module: string, options: BenchOptions, own = module): Promise<Row[]> {
-  const sides: [Side, Side] = [moduleSide(own), moduleSide(module, await olderCheckout(options.against))];
+async function againstOlder(name: string, module: string, options: BenchOptions): Promise<Row[]> {
+  const sides: [Side, Side] = [moduleSide(module), moduleSide(module, await olderCheckout(options.against))];
   return rates(['realistic app', 'this build', options.against], name, sides, options);
 }
 
@@ -63,7 +62,7 @@ const shortened = (options: BenchOptions): BenchOptions => ({
 
 const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]>>> = {
   async realistic(options) {
-    const [side, load] = [moduleSide('shop-changes'), { ...options, concurrency: [256, 1] }];
+    const [side, load] = [moduleSide('shop'), { ...options, concurrency: [256, 1] }];
     return [
       ...(await againstEtcd('realistic app', side, load, "etcd's transaction")),
       ...(await againstEtcd('realistic app', side, load)),
@@ -78,7 +77,7 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
   },
   scan: (options) => againstOlder('scans/s of 2,000 rows', 'scan', { ...shortened(options), concurrency: [2] }),
   strings: (options) => againstEtcd('app with strings', moduleSide('strings'), { ...options, concurrency: [256, 1] }),
-  sqlite: (options) => againstEtcd('app on SQLite', moduleSide('sql-changes'), { ...options, concurrency: [256] }),
+  sqlite: (options) => againstEtcd('app on SQLite', moduleSide('sql'), { ...options, concurrency: [256] }),
   kvs: (options) => againstEtcd('kvs', targetSide('kvs'), { ...options, concurrency: [256, 1] }),
   api: (options) => againstEtcd("kvs over etcd's API", targetSide('kvs-api'), { ...options, concurrency: [256] }),
   large: (options) =>
@@ -111,7 +110,7 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
     const titles = [`p50 ms at ${FIXED_RATE} writes/s`, 'lol', 'etcd'] as const;
     const rows: Row[] = [];
     for (const [name, side] of Object.entries({
-      'realistic app': moduleSide('shop-changes'),
+      'realistic app': moduleSide('shop'),
       kvs: targetSide('kvs'),
     })) {
       const results = await compareLatency([side, targetSide('etcd')], options);
@@ -128,32 +127,14 @@ const PARTS: Readonly<Record<GoalsPart, (options: BenchOptions) => Promise<Row[]
     for (const [name, module, load] of [
       ['shop, against the same transaction', 'shop-sqlite', orders('row')],
       ['shop, against a sequence as counter', 'shop-sqlite', orders('sequence')],
-      ['one upsert', 'sql-changes', upserts],
+      ['one upsert', 'sql', upserts],
     ] as const) {
       const sides: [Side, Side] = [moduleSide(module), postgresSide(bin, load)];
       rows.push(...(await rates(titles, name, sides, { ...options, concurrency: [64] })));
     }
     return rows;
   },
-  async floors(options) {
-    await prepareSqlite();
-    const at = (...concurrency: number[]): BenchOptions => ({ ...options, concurrency });
-    return [
-      ...(await againstOlder('floor, writes/s', 'shop', at(256), 'floor-shop')),
-      ...(await againstEtcd('floor with strings', moduleSide('floor-strings'), at(64, 256))),
-      ...(await againstEtcd('floor on SQLite', moduleSide('floor-sqlite'), at(256))),
-      ...(await againstEtcd('floor of kvs', targetSide('baseline'), at(1, 256))),
-    ];
-  },
-  async changes(options) {
-    const rows: Row[] = [];
-    for (const [module, what] of Object.entries({ shop: 'realistic app', drizzle: 'Drizzle', sql: 'plain SQL' })) {
-      const sides = [moduleSide(`${module}-changes`), moduleSide(module)] as const;
-      for (const result of await compare(sides, { ...options, concurrency: [256] }))
-        rows.push({ titles: ['writes/s', 'changes', 'calls'], what, ...result });
-    }
-    return rows;
-  },
+  floor: (options) => againstEtcd('floor of kvs', targetSide('baseline'), { ...options, concurrency: [1, 256] }),
   async limits(options) {
     const titles = ['calls/s', 'with time limits', 'without'] as const;
     const measure = (what: string, module: string, load: Partial<BenchOptions> = {}): Promise<Row[]> => {
@@ -193,7 +174,7 @@ async function watchRows(title: string, options: BenchOptions, others: number, a
   ];
 }
 
-const SQLITE_PARTS: readonly GoalsPart[] = ['older', 'sqlite', 'postgres', 'changes', 'sqlite-watches'];
+const SQLITE_PARTS: readonly GoalsPart[] = ['older', 'sqlite', 'postgres', 'sqlite-watches'];
 
 /** Prints the table of each part when it ends. A part that fails sets the exit code, and the others still run. */
 export async function goals(options: BenchOptions, parts: readonly GoalsPart[]): Promise<void> {

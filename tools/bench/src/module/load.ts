@@ -37,13 +37,16 @@ export async function loadModule(folder: string): Promise<BenchModule> {
       'INVALID_MODULE',
       `it must export ${what}. Its exports: ${Object.keys(named).join(', ') || 'none'}. See docs/profiling.md.`,
     );
-  if (!isDeclaredApp(app)) throw invalid('"app": the result of defineApp');
+  const declared = isObject(app) && 'keys' in app ? app['app'] : app;
+  if (!isDeclaredApp(declared)) throw invalid('"app": the result of defineApp or shardApp');
   if (typeof request !== 'function') throw invalid('"request": a function (client, n) that makes one request');
   if (setup !== undefined && typeof setup !== 'function') throw invalid('"setup" as a function, or not at all');
+  // `start` and `connect` take a sharded app alike.
+  const served = app as lolraft.DeclaredApp;
   return {
-    isInSqlite: 'database' in app.state,
-    start: (options) => start({ ...options, app }),
-    connect: (addresses) => connect(app, addresses),
+    isInSqlite: 'database' in declared.state,
+    start: (options) => start({ ...options, app: served }),
+    connect: (addresses) => connect(served, addresses),
     setup: setup as BenchModule['setup'],
     request: request as BenchModule['request'],
   };

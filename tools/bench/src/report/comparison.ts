@@ -9,13 +9,11 @@ export interface ComparisonRow extends Comparison {
   readonly what: string;
   readonly p99?: Pair | undefined;
   readonly snapshots?: Pair | undefined;
-  readonly leaderCpu?: Pair | undefined;
 }
 
 const DETAILS = [
   { field: 'p99', title: 'p99 ms', format: significant },
   { field: 'snapshots', title: 'snapshots', format: (count: number) => (Number.isNaN(count) ? '-' : String(count)) },
-  { field: 'leaderCpu', title: "leader's CPU, µs", format: significant },
 ] as const;
 
 /** The ratio over all rounds, with the lowest and the highest of a round. */

@@ -11,8 +11,8 @@ import { type Row, withTarget } from './rows.js';
 
 export const MB = 1e6;
 const VALUE_BYTES = 256;
-/** About a megabyte, so that a command does not delay heartbeats. */
-const ROWS_PER_COMMAND = 4_000;
+/** About half a megabyte, so that a command keeps its time limit, and does not delay heartbeats. */
+const ROWS_PER_COMMAND = 2_000;
 const TIMEOUT_MS = 120_000;
 
 export const rowCount = ({ sqliteMb }: BenchOptions): number => Math.ceil((sqliteMb * MB) / VALUE_BYTES);

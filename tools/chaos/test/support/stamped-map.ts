@@ -26,7 +26,6 @@ function select(db: Database, key: string): Cell | undefined {
 export const STAMPED_MAPS = {
   memory: defineApp({
     name: 'map',
-    replicate: 'changes',
     state: () => ({ cells: new Table<string, Cell>() }),
     commands: {
       write: ({ cells }, input: Write) => write(input, cells.get(input.key), (cell) => cells.set(input.key, cell)),
@@ -35,7 +34,6 @@ export const STAMPED_MAPS = {
   }),
   sqlite: defineApp({
     name: 'map',
-    replicate: 'changes',
     state: sqlite('CREATE TABLE cells (key TEXT PRIMARY KEY, value TEXT, stamp TEXT, noise DEFAULT (random()))'),
     commands: {
       write: (db, input: Write) =>

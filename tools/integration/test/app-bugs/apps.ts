@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { asReleased } from '@lolraft/app/internal';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { defineApp, type StandardSchemaV1, Table } from 'lolraft';
 import { ENDLESS, slowSum } from './statements.js';
@@ -32,7 +33,7 @@ async function retryForEver(attempt: () => unknown): Promise<void> {
   for (;;) await Promise.allSettled([Promise.resolve().then(attempt)]);
 }
 
-export const calls = defineApp({
+const shop = defineApp({
   name: 'shop',
   state: () => ({ count: 0, parents: new Table<string, string>() }),
   commands: {
@@ -77,7 +78,8 @@ export const calls = defineApp({
   },
 });
 
-export const changes = defineApp({ ...calls, replicate: 'changes', timeLimits: { query: 100, command: 100 } });
+export const calls = asReleased(shop);
+export const changes = defineApp({ ...shop, timeLimits: { query: 100, command: 100 } });
 export const blocking = defineApp({
   ...changes,
   commands: {
@@ -101,7 +103,7 @@ export const blocking = defineApp({
   },
 });
 export const patient = defineApp({ ...changes, timeLimits: { command: 600_000 } });
-export const limitedQueries = defineApp({ ...calls, timeLimits: { query: 100 } });
+export const limitedQueries = asReleased(defineApp({ ...shop, timeLimits: { query: 100 } }));
 
 const endlessSchema: StandardSchemaV1<undefined> = {
   '~standard': {
@@ -116,7 +118,6 @@ const endlessSchema: StandardSchemaV1<undefined> = {
 
 export const database = defineApp({
   name: 'shop',
-  replicate: 'changes',
   timeLimits: { query: 100, command: 100, worker: 1_000 },
   state: sqlite('CREATE TABLE t (v)'),
   input: { checked: endlessSchema },
@@ -156,7 +157,6 @@ const LARGE_BUFFER = 64 * 2 ** 20;
 /** It has the default limits. */
 export const reports = defineApp({
   name: 'shop',
-  replicate: 'changes',
   state: sqlite('CREATE TABLE t (v)'),
   commands: { add: (db) => db.prepare('INSERT INTO t VALUES (1)').run().lastInsertRowid, sum: runSlowSum },
   queries: {

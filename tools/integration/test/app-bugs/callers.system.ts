@@ -9,7 +9,6 @@ import { before, describe, it } from 'mocha';
 
 const app = defineApp({
   name: 'shop',
-  replicate: 'changes',
   state: sqlite('CREATE TABLE t (v)'),
   commands: { add: (db) => db.exec('INSERT INTO t VALUES (1)') },
   queries: { inWorker: (db) => db.prepare('SELECT v FROM t').allInWorker(), resolved: () => Promise.resolve(1) },

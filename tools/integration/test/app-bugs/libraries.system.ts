@@ -28,7 +28,6 @@ describe('the libraries of a program', function () {
     let cleanups = 0;
     const app = defineApp({
       name: 'shop',
-      replicate: 'changes',
       timeLimits: { query: 50 },
       state: () => ({ rows: new Table() }),
       commands: {

@@ -1,4 +1,4 @@
-// One node of an app. Arguments: the kind of its state, its version, and options of `start` as JSON.
+// One node of an app. Arguments: its kind, the version of its data, and options of `start` as JSON.
 import { type DeclaredApp, type NodeOptions, start } from 'lolraft';
 import { APPS } from './apps.js';
 

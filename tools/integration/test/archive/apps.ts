@@ -1,7 +1,8 @@
+import { asReleased } from '@lolraft/app/internal';
 import { sqlite } from '@lolraft/app-sqlite';
 import { defineApp, Table } from 'lolraft';
 
-/** What a write has stored, and the version of the app that ran it. */
+/** What a write has stored, and the version of the data at that time. */
 export interface Stored {
   readonly value: string;
   readonly version: number;
@@ -11,28 +12,37 @@ export interface Stored {
 export const MIGRATED = ' migrated';
 
 // A value depends on the number of rows and on the index, so a replay in another order or at other indexes differs.
-const inMemory = (version: number) =>
-  defineApp({
-    name: 'rows',
-    state: () => ({ rows: new Table<string, string>() }),
-    commands: {
-      add({ rows }, key: string, { uuid, now }): Stored {
-        const value = `${rows.size} ${uuid()} ${now.getTime()}`;
-        rows.set(key, value);
-        return { value, version };
-      },
+const inMemory = defineApp({
+  name: 'rows',
+  state: () => ({ rows: new Table<string, string>(), version: 1 }),
+  commands: {
+    add({ rows, version }, key: string, { uuid, now }): Stored {
+      const value = `${rows.size} ${uuid()} ${now.getTime()}`;
+      rows.set(key, value);
+      return { value, version };
     },
-    queries: { all: ({ rows }): [string, string][] => [...rows] },
-  });
+  },
+  queries: { all: ({ rows }): [string, string][] => [...rows] },
+});
 
-const inSqlite = (version: number, columns = '') =>
+const migrate = ({ rows }: ReturnType<typeof inMemory.state>) => ({
+  rows: new Table([...rows].map(([key, value]) => [key, value + MIGRATED])),
+  version: 2,
+});
+
+const SCHEMA = `
+  CREATE TABLE rows (key TEXT PRIMARY KEY, value TEXT);
+  CREATE TABLE version (number); INSERT INTO version VALUES (1)`;
+
+const inSqlite = (migrations: Record<string, string> = {}) =>
   defineApp({
     name: 'rows',
-    state: sqlite(`CREATE TABLE rows (key TEXT PRIMARY KEY, value TEXT${columns})`),
+    state: sqlite({ schema: SCHEMA, ...migrations }),
     commands: {
       add(db, key: string): Stored {
         const value = "(SELECT count(*) FROM rows) || ' ' || random() || ' ' || CURRENT_TIMESTAMP";
         const row = db.prepare(`INSERT INTO rows (key, value) VALUES (?, ${value}) RETURNING value`).get(key);
+        const version = Number(db.prepare('SELECT number FROM version').get()?.['number']);
         return { value: String(row?.['value']), version };
       },
     },
@@ -45,24 +55,17 @@ const inSqlite = (version: number, columns = '') =>
     },
   });
 
-/** Versions 1 and 2 of each app. */
+/** The builds for versions 1 and 2 of each app's data. */
 export const APPS = {
-  memory: [
-    inMemory(1),
-    defineApp({
-      ...inMemory(2),
-      version: 2,
-      previous: inMemory(1),
-      migrate: ({ rows }) => ({ rows: new Table([...rows].map(([key, value]) => [key, value + MIGRATED])) }),
-    }),
-  ],
+  memory: [inMemory, defineApp({ ...inMemory, migrations: { mark: migrate } })],
   sqlite: [
-    inSqlite(1),
-    defineApp({
-      ...inSqlite(2, ', note TEXT'),
-      version: 2,
-      previous: inSqlite(1),
-      migrate: (db) => db.exec(`ALTER TABLE rows ADD note TEXT; UPDATE rows SET value = value || '${MIGRATED}'`),
+    inSqlite(),
+    inSqlite({
+      mark: `
+        ALTER TABLE rows ADD note TEXT; UPDATE rows SET value = value || '${MIGRATED}';
+        UPDATE version SET number = 2`,
     }),
   ],
+  /** Its second build also ends the log of calls. */
+  calls: [asReleased(inMemory), defineApp({ ...inMemory, version: 2, previous: inMemory, migrate })],
 } as const;

@@ -34,7 +34,7 @@ export interface Writer extends AsyncDisposable {
 
 /** A kind of service. */
 export interface Subject {
-  /** The version in force after a deploy. */
+  /** The version of the data after a deploy. */
   readonly lastVersion: number;
   command(cluster: ProcessCluster, id: string, setup: NodeSetup): Command;
   writer(endpoints: string[]): Writer;
@@ -45,7 +45,7 @@ export const raftClient = (endpoints: string[]): RaftClient =>
   new RaftClient({ transport: new WsClientTransport(), endpoints, ...LONG });
 
 function declared(kind: keyof typeof APPS, main: string): Subject {
-  // Both kinds have the same calls.
+  // All kinds have the same calls.
   const app = APPS[kind][0] as (typeof APPS.memory)[0];
   return {
     lastVersion: 2,
@@ -121,12 +121,18 @@ const KVS: Subject = {
   },
 };
 
-export type Subjects = Readonly<Record<'memory' | 'SQLite' | 'kvs', Subject>>;
+export type Subjects = Readonly<Record<'memory' | 'SQLite' | 'calls' | 'kvs', Subject>>;
 
 export async function prepareSubjects(): Promise<Subjects> {
   const [modules] = await Promise.all([quickModules(), prepareSqlite()]);
   const at = (name: string): string => path.join(modules, '..', name);
   for (const name of ['app-main.js', 'apps.js']) copyFileSync(new URL(name, import.meta.url), at(name));
   writeFileSync(at('package.json'), '{"type":"module"}');
-  return { memory: declared('memory', at('app-main.js')), SQLite: declared('sqlite', at('app-main.js')), kvs: KVS };
+  const main = at('app-main.js');
+  return {
+    memory: declared('memory', main),
+    SQLite: declared('sqlite', main),
+    calls: declared('calls', main),
+    kvs: KVS,
+  };
 }

@@ -11,7 +11,7 @@ describe('a cluster that loses all disks after a run with faults', function () {
   before(async () => (subjects = await prepareSubjects()));
 
   for (const [where, open] of Object.entries({ folder: folderArchive, bucket: bucketArchive }))
-    for (const name of ['memory', 'SQLite', 'kvs'] as const)
+    for (const name of ['memory', 'SQLite', 'calls', 'kvs'] as const)
       it(`is restored to 20 random entries: ${name}, in a ${where}`, async function () {
         if (where === 'bucket' && S3_ENDPOINT === '') this.skip();
         await using target = await open();

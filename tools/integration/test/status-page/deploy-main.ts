@@ -12,7 +12,6 @@ function* migrate(name: string): Generator<void> {
 
 const app = defineApp({
   name: 'deployed',
-  replicate: 'changes',
   state: () => ({ text: '' }),
   migrations: Object.fromEntries(names.map((name) => [name, () => migrate(name)])),
   commands: { set: (state, text: string) => (state.text = text) },

@@ -66,26 +66,10 @@ export const ON_SQLITE = defineApp({
 });
 
 /** Erases on three nodes. One of them is down at the deletion and at a first attempt. */
-export async function checkErasure(
-  state: 'memory' | 'sqlite',
-  log: 'calls' | 'changes',
-  storage: 'wal' | 'rocksdb',
-): Promise<void> {
+export async function checkErasure(state: 'memory' | 'sqlite', storage: 'wal' | 'rocksdb'): Promise<void> {
   await prepareSqlite();
   using folder = newFolder();
-  const base = state === 'memory' ? NOTES : (ON_SQLITE as unknown as typeof NOTES);
-  const { name, idempotency, commands, queries } = base;
-  const app =
-    log === 'calls'
-      ? base
-      : (defineApp({
-          name,
-          idempotency,
-          commands,
-          queries,
-          state: base.state,
-          replicate: log,
-        } as never) as unknown as typeof NOTES);
+  const app = state === 'memory' ? NOTES : (ON_SQLITE as unknown as typeof NOTES);
   const [n1 = '', n2 = '', n3 = ''] = (await freePorts(3)).map((port) => `ws://127.0.0.1:${port}`);
   const binding = state === 'sqlite' && { sqlite: process.env['LOL_SQLITE'] ?? SQLITE_BINDING };
   const open = (id: string) =>

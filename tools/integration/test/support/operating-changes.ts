@@ -1,6 +1,7 @@
 import { rejects } from 'node:assert/strict';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { asReleased } from '@lolraft/app/internal';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { connectionOf } from '@lolraft/cli';
 import { processTerminal } from '@lolraft/cli/internal';
@@ -27,18 +28,15 @@ const SCHEMA =
 /** On SQLite, this row breaks a foreign key at its commit. */
 export const ORPHAN = 99;
 
-/** Without `migrations`, it logs calls. Each migration doubles the values, except that `bad` fails. */
-export function notes(kind: string, migrations?: string[], more: object = {}) {
-  const each = <T>(make: (name: string) => T) =>
-    Object.fromEntries(migrations?.map((name) => [name, make(name)]) ?? []);
+/** Each migration doubles the values, except that `bad` fails. */
+export function notes(kind: string, migrations: string[], more: object = {}) {
+  const each = <T>(make: (name: string) => T) => Object.fromEntries(migrations.map((name) => [name, make(name)]));
   const tableOf = (name: string): string => (name === 'bad' ? 'missing' : 'rows');
   // The SQL contains the migration's name, because equal SQL under another name counts as a rename.
   const update = (name: string): string => `UPDATE ${tableOf(name)} SET value = 2 * value WHERE '${name}' IS NOT NULL`;
-  const sql = migrations && { schema: SCHEMA, ...each(update) };
   const options: object = {
-    ...(migrations && { replicate: 'changes' }),
     ...(kind === 'SQLite'
-      ? { state: sql ? sqlite(sql) : sqlite(SCHEMA) }
+      ? { state: sqlite({ schema: SCHEMA, ...each(update) }) }
       : { migrations: each((name) => ({ rows: { [tableOf(name)]: (value: number) => 2 * value } })) }),
     ...more,
   };
@@ -117,6 +115,9 @@ export function backups(): string[] {
     .sort()
     .reverse();
 }
+
+/** Whether a backup has a log of changes. The name of one with a log of calls has the version of the app. */
+export const isOfChanges = (backup: string): boolean => /-0-\d+$/.test(backup);
 
 export async function deploy<A extends DeclaredApp>(app: A, id = 'n1', options: object = {}) {
   await cluster.stop(id);
@@ -198,29 +199,28 @@ export function itRestoresAnyPoint(kind: 'memory' | 'SQLite'): void {
     expect(cluster.output).to.include('runs the migration again on the restored state');
   });
 
-  it(`needs no old code from the move on, and goes back by a restore, in ${kind}`, async () => {
+  it(`restores the points around the end of a log of calls, in ${kind}`, async () => {
     await listen('n1');
-    const [previous, plain] = [notes(kind, undefined, { version: 4 }), notes(kind, [])];
-    await (await deploy(previous)).commands.add(1);
-    const node = await deploy(notes(kind, [], { previous }));
-    await cluster.logged('replicates changes now');
+    const app = notes(kind, [], { version: 4 });
+    await (await deploy(asReleased(app))).commands.add(1);
+    const node = await deploy(app);
+    await cluster.logged('logs changes from now on');
     await node.commands.add(2);
-    await until(() => backups().some((name) => /-0-\d+$/.test(name)), 'the backup of the move');
+    await until(() => backups().some(isOfChanges), 'the backup of the switch');
     await stopArchived();
     const log = await archivedLog();
-    const moved = { before: log.findLast((entry) => JSON.stringify(entry).includes('"upgrade"'))!.index + 1 };
+    const switched = { before: log.findLast((entry) => JSON.stringify(entry).includes('"beginChanges"'))!.index + 1 };
     const calls = { before: log.find(({ input }) => input === 1)!.index + 1 };
-    for (const file of backups().slice(1)) if (!/-0-\d+$/.test(file)) rmSync(file);
-    expect(await exported('--before', moved.before)).to.deep.equal([1]);
-    expect(await restored(plain, moved)).to.deep.equal([0, 1]);
-    await rejects(restored(notes(kind, ['double']), moved), /runs the migration double/);
+    for (const file of backups().slice(1)) if (!isOfChanges(file)) rmSync(file);
+    expect(await exported('--before', switched.before)).to.deep.equal([1]);
+    expect(await restored(app, switched)).to.deep.equal([0, 1]);
+    await rejects(restored(notes(kind, ['double'], { version: 4 }), switched), /runs the migration double/);
     await rejects(exported('--before', calls.before), /needs a log of calls from entry \d+ on/);
-    await rejects(restored(plain, calls), /needs version 4 of notes, which logs calls: pass .* as previous/);
-    await rejects(restored(notes(kind, [], { previous }), calls), /moves it to a log of changes.*--migrate/);
+    expect(await restored(app, calls)).to.deep.equal([0, 1]);
 
-    const state = kind === 'SQLite' ? sqlite(`${SCHEMA}; CREATE TABLE extra (id)`) : () => ({ extra: 0 });
-    await rejects(restored(notes(kind, undefined, { state })), /does not fit the backup: a return .*extra/s);
-    expect(await restored(previous)).to.deep.equal([0, 1, 2]);
-    expect(cluster.output).to.include('returns it to a log of calls');
+    const later = notes(kind, [], { version: 5 });
+    await rejects(restored(later, calls), /pass the declaration of version 4 as previous/);
+    await rejects(restored(later), /does not fit the backup: the data has version 4 for good/);
+    expect(await restored(app)).to.deep.equal([0, 1, 2]);
   });
 }

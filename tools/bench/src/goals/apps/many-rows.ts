@@ -7,7 +7,6 @@ const ROWS = 1_000;
 
 export const app = defineApp({
   ...sqliteStore,
-  replicate: 'changes',
   queries: { count: (db: Database) => db.prepare('SELECT * FROM rows').all().length },
 });
 

@@ -8,6 +8,7 @@ const UPSERT = `INSERT INTO orders VALUES (?, ?, ?, ?, ?, 'open', ?, ?, ?) ${UPD
 
 export const app = defineApp({
   name: 'shop',
+  // It makes 0.4.0 log changes too, in `--goals older`.
   replicate: 'changes',
   state: sqlite(SHOP_SCHEMA),
   commands: {

@@ -1,3 +1,3 @@
 // The app of `--target sqlite`, as a module.
 export { sqliteStore as app } from '../../app/sqlite-store.js';
-export { request } from './floor-strings.js';
+export { request } from './strings.js';

@@ -1,14 +1,17 @@
 import { type DeclaredClient, defineApp, Table } from 'lolraft';
 
-const KEYS = 10_000;
+export const KEYS = 10_000;
+
+export const keyOf = (position: number): string => String(position).padStart(16, '0');
 
 /** The input of the request with the number `n`. */
 export function rowOf(n: number): { key: string; value: string } {
-  return { key: String((n * 7_919) % KEYS).padStart(16, '0'), value: String(n).padEnd(256, 'v') };
+  return { key: keyOf((n * 7_919) % KEYS), value: String(n).padEnd(256, 'v') };
 }
 
 export const app = defineApp({
   name: 'strings',
+  // It makes 0.4.0 log changes too, in `--goals older`.
   replicate: 'changes',
   state: () => ({ rows: new Table<string, string>() }),
   commands: { put: ({ rows }, { key, value }: { key: string; value: string }) => void rows.set(key, value) },

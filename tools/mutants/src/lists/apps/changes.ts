@@ -55,8 +55,8 @@ export const CHANGES: readonly Mutant[] = [
     'migration-ignores-later-changes',
     BASE,
     'changes/migration-log',
-    'if (base !== meta.base) return',
-    "if (base === '-') return",
+    'base !== meta.base ||',
+    'base?.length === -1 ||',
   ),
   core('retry-in-flight-is-evaluated', BASE, 'node/group/evaluation', 'this.#inFlight.has(call) || ', ''),
   core(
@@ -80,7 +80,7 @@ export const CHANGES: readonly Mutant[] = [
   app(
     'failed-migration-keeps-its-rows',
     FITS,
-    'changes/record-migrations',
+    'changes/run-migration',
     'cloneState(state);',
     '{ ...cloneState(state), ...state };',
   ),

@@ -62,5 +62,5 @@ export const RESTORED_APPS: readonly Mutant[] = [
     'newerKeys.has(key) && this',
     "newerKeys.has('') && this",
   ),
-  app('newer-key-loses-its-tasks', VERSIONS, 'shards/shard-runner', 'tasks.byId.valuesArray()', '[]'),
+  app('newer-key-loses-its-tasks', VERSIONS, 'old-log/shards/calls-runner', 'tasks.byId.valuesArray()', '[]'),
 ];
