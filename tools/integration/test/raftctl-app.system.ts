@@ -157,7 +157,10 @@ describe('raftctl app', function () {
     const dump = ['log', 'dump', 'n1', '--payload'];
     expect(await ok(...dump)).to.include(lines[1]!.replace(/^\d+ +(.*) \(failed: SOLD_OUT\)$/, '$1'));
     const entries = (await ok(...dump, '--json')).trimEnd().split('\n');
-    const entry = JSON.parse(entries.find((line) => line.includes('"put"'))!) as { app: object; payload: object };
+    const entry = JSON.parse(entries.find((line) => line.includes('"name":"put"'))!) as {
+      app: object;
+      payload: object;
+    };
     expect(entry.app).to.deep.equal({ date: commands[0]?.date, name: 'put', input: commands[0]?.input });
     expect(entry.payload).to.have.keys('base64');
   });

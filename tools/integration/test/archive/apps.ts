@@ -25,10 +25,17 @@ const inMemory = defineApp({
   queries: { all: ({ rows }): [string, string][] => [...rows] },
 });
 
-const migrate = ({ rows }: ReturnType<typeof inMemory.state>) => ({
-  rows: new Table([...rows].map(([key, value]) => [key, value + MIGRATED])),
-  version: 2,
-});
+type State = ReturnType<typeof inMemory.state>;
+
+function mark(state: State): void {
+  for (const [key, value] of [...state.rows]) state.rows.set(key, value + MIGRATED);
+  state.version = 2;
+}
+
+function marked(state: State): State {
+  mark(state);
+  return state;
+}
 
 const SCHEMA = `
   CREATE TABLE rows (key TEXT PRIMARY KEY, value TEXT);
@@ -57,7 +64,7 @@ const inSqlite = (migrations: Record<string, string> = {}) =>
 
 /** The builds for versions 1 and 2 of each app's data. */
 export const APPS = {
-  memory: [inMemory, defineApp({ ...inMemory, migrations: { mark: migrate } })],
+  memory: [inMemory, defineApp({ ...inMemory, migrations: { mark } })],
   sqlite: [
     inSqlite(),
     inSqlite({
@@ -67,5 +74,5 @@ export const APPS = {
     }),
   ],
   /** Its second build also ends the log of calls. */
-  calls: [asReleased(inMemory), defineApp({ ...inMemory, version: 2, previous: inMemory, migrate })],
+  calls: [asReleased(inMemory), defineApp({ ...inMemory, version: 2, previous: inMemory, migrate: marked })],
 } as const;

@@ -56,7 +56,7 @@ export const CHANGES: readonly Mutant[] = [
     BASE,
     'changes/migration-log',
     'base !== meta.base ||',
-    'base?.length === -1 ||',
+    "(base !== meta.base && base === '-') ||",
   ),
   core('retry-in-flight-is-evaluated', BASE, 'node/group/evaluation', 'this.#inFlight.has(call) || ', ''),
   core(
