@@ -1,5 +1,10 @@
 import { rejects } from 'node:assert/strict';
-import { type AppliedCommand, InvalidArgumentError, type StoredSnapshot } from '@lolraft/raft-core';
+import {
+  type SnapshotSource,
+  type AppliedCommand,
+  InvalidArgumentError,
+  type StoredSnapshot,
+} from '@lolraft/raft-core';
 import { MemoryNetwork, MemorySnapshots } from '@lolraft/raft-testkit';
 import { type KeyRange, ShardAdmin, ShardHost } from '@lolraft/sharding';
 import { MemoryStorage } from '@lolraft/storage-memory';
@@ -51,7 +56,7 @@ describe('a keyed app', () => {
       fc.asyncProperty(items, fc.integer({ min: 1, max: 50 }), async (input, size) => {
         const app = filled(input);
         const before = all(app);
-        const view = app.snapshot!();
+        const view = app.snapshot?.() as SnapshotSource;
         void app.apply([
           {
             index: 99,

@@ -1,4 +1,4 @@
-import { AppError, AppFailedError } from '@lolraft/raft-core';
+import { type SnapshotSource, AppError, AppFailedError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { keyedApp } from '../keyed/app.js';
@@ -23,7 +23,7 @@ function replica({ isStrict = true, strict = false } = {}) {
     const [response] = app.apply([
       { index, term: 1, time: 0, payload: codec.command.encode({ command: index - 1, isStrict }) },
     ]) as Uint8Array[];
-    return codec.response.decode(response!);
+    return codec.response.decode(response as Uint8Array);
   };
   const read = (): unknown =>
     codec.answer.decode(app.query(codec.query.encode({ range: { from: '' }, limit: 1 })) as Uint8Array)[0]?.[1];
@@ -47,7 +47,7 @@ describe('a throw in apply of a keyed app', () => {
   it('leaves the value as it was, also for a snapshot that is under way', () => {
     const { app, write, read } = replica();
     write(initial);
-    const view = app.snapshot!();
+    const view = app.snapshot?.() as SnapshotSource;
     expect(() => write(changeAndThrow(new Error('no'))))
       .to.throw(AppError, 'no')
       .that.includes({ appCode: 'APPLY_FAILED', outcome: 'not_applied' });
@@ -106,7 +106,7 @@ describe('the comparison of a keyed app', () => {
   const stateOf = (value: unknown): string => {
     const { app, write } = replica();
     write(() => value);
-    const view = app.comparison!.state!();
+    const view = app.comparison?.state?.() as SnapshotSource;
     write(() => 'later');
     return textOf(view.read());
   };

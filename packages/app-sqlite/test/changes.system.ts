@@ -2,9 +2,8 @@ import path from 'node:path';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import type { DeclaredNode } from 'lolraft';
-import { sqlite } from '../src/index.js';
 import { Connection } from '../src/sql/binding.js';
-import { changesApp, ROWS, type SqlApp, sqlApp } from './support/app.js';
+import { changesApp, ROWS, type SqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
 import { Cluster, failure, raftctl, run } from './support/cluster.js';
 import { createFile, withFile } from './support/plain.js';
@@ -24,7 +23,6 @@ const succeeds = async (call: Promise<unknown>) => (await failure(call)) === 'no
 describe('nodes with SQLite', function () {
   this.timeout(120_000);
   const app = changesApp({ rows: ROWS });
-  const next = changesApp({ rows: ROWS, column: COLUMN });
 
   it('import a plain file, and wait alone for a foreign write lock', async () => {
     await using cluster = await Cluster.of(1);

@@ -34,7 +34,8 @@ export type Call = readonly [name: string, input: unknown];
 const inputOf = ([name, input]: Call): string => encode(input, () => name);
 
 /**
- * A replica on a file, without Raft, so that a test chooses the batches. It does the work of a leader when the test says
+ * A replica on a file, without Raft, so that a test chooses the batches. It does the work of a leader when
+ * the test says
  * so. Its date is 2030-01-02T03:04:05.678Z. An app from `asReleased` gets a log of calls.
  */
 export class TestReplica implements AsyncDisposable {

@@ -67,7 +67,7 @@ export class SwitchMember {
     return this.#isPending ? editedInReplay(this.#deps.machine, this.#snapshotIndex) : [];
   }
 
-  /** What is wrong with this build, and the limits that this node has found exceeded, on shards in any of its groups. */
+  /** What is wrong with this build, and the limits that this node has found exceeded in any of its groups. */
   obstacles(): string[] {
     if (!this.#isPending) return [];
     const conflict = conflictAfterSwitch(this.#deps.machine);

@@ -26,7 +26,7 @@ function migrate(migration: Migration<never>, old: () => object = stored, state:
   const code = versionOf(defineApp({ ...parts, state, migrations: { migration: migration as () => void } }));
   const all: string[] = [];
   const observe = () => (_: unknown, warnings: readonly string[]) => void all.push(...warnings);
-  complete(recordMigrations(code, machine, code.migrations!, observe));
+  complete(recordMigrations(code, machine, code.migrations, observe));
   return all;
 }
 

@@ -142,7 +142,7 @@ describe('the data of a class app', function () {
     await nodes.start(bank, { id: 'n2', members });
     expect(await node.commands.add(4)).to.equal(10);
     await logsChanges(node);
-    expect((await failure(node.client.write(Buffer.from('1')))) as AppError).to.include({ appCode: 'WRONG_APP' });
+    expect(await failure(node.client.write(Buffer.from('1')))).to.include({ appCode: 'WRONG_APP' });
   });
 
   it('stays with the class if migrate fails, or would lack what a reference has written', async () => {
@@ -183,7 +183,8 @@ describe('the data of a class app', function () {
     const started = await Promise.all(Object.keys(members).map((id) => nodes.start(appOf(id), { id, members })));
     // A client pauses between its attempts, and would miss a short time in which the cluster logs calls.
     const call = encodeMessage({ type: 'call', app: 'bank', cluster: 'test', version: 1, name: 'run' }, 'null');
-    for (let isApplied = false; !isApplied; await setImmediate()) {
+    for (let isApplied = false; !isApplied; ) {
+      await setImmediate();
       const leader = started.find(({ raft }) => raft.status().role === 'leader');
       const [result] = await Promise.allSettled([leader?.raft.write(call)]);
       isApplied = leader !== undefined && result.status === 'fulfilled';

@@ -56,10 +56,11 @@ export class ServiceSwitch {
     if (!this.#isFree(switchObstacles(known, version))) return false;
     this.obstacles = hasChanges ? [] : ['the hosts save their backups'];
     const problem = hasChanges ? undefined : await saveBackups(known.map, signal);
-    if (signal.aborted || !this.#isFree(problem === undefined ? [] : [problem])) return false;
+    const mayGoOn = (obstacles: readonly string[]): boolean => !signal.aborted && this.#isFree(obstacles);
+    if (!mayGoOn(problem === undefined ? [] : [problem])) return false;
     const map = await directory.read();
     const view = new ServiceView(map, await survey(map, groups));
-    if (signal.aborted || !this.#isFree(switchObstacles(view, version))) return false;
+    if (!mayGoOn(switchObstacles(view, version))) return false;
     await this.#raise(view);
     const isFinal = map.lastVersion?.version === version;
     await directory.change({ type: 'lastVersion', version, isFinal, expected: map.epoch });

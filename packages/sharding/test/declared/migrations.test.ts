@@ -52,12 +52,17 @@ describe('a named migration on a shard', () => {
   });
 
   const failures: Record<string, Parameters<typeof withMigration>[0]> = {
-    'must keep their shard key': ({ balances }) => void (balances.has('fig') && balances.set('other', 1)),
+    'must keep their shard key': ({ balances }) => {
+      if (balances.has('fig')) balances.set('other', 1);
+    },
     'for no shard key': ({ balances }) => void balances.set('fig', 1),
     'has only tables': (state) => void Object.assign(state, { total: 0 }),
-    'the same tables': (state) => void (state.balances.has('fig') && Object.assign(state, { more: new Table() })),
-    'the limit is 1 MiB': ({ balances, notes }) =>
-      void (balances.has('pear') && notes.set(['pear', 0], 'x'.repeat(2 ** 20))),
+    'the same tables': (state) => {
+      if (state.balances.has('fig')) Object.assign(state, { more: new Table() });
+    },
+    'the limit is 1 MiB': ({ balances, notes }) => {
+      if (balances.has('pear')) notes.set(['pear', 0], 'x'.repeat(2 ** 20));
+    },
     'the limit is 256 KiB': (_, { tasks }) => {
       for (const task of tasks) task.rewrite({ input: 'é'.repeat(200_000) });
     },

@@ -104,7 +104,7 @@ describe('the last version in the map', () => {
 
   it('stays out of a directory that 0.4.0 may run', () => {
     const validate = (clusterVersion: number) => () =>
-      directoryApp().validate?.(directoryCodec.command.encode(set(1, false)), { clusterVersion } as never);
+      directoryApp().validate?.(directoryCodec.command.encode(set(1, false)), { clusterVersion });
     expect(validate(10)).to.throw('needs cluster version 11');
     expect(validate(11)).not.to.throw();
   });

@@ -10,7 +10,7 @@ import { attempt, HOUR, type World } from '../world/world.js';
 
 export interface ReadyNode extends RunningNode {
   readonly process: NodeProcess;
-  isReady(): boolean;
+  readonly isReady: () => boolean;
 }
 
 /** A node without shards. */

@@ -41,7 +41,7 @@ async function disturb(run: Run, names: readonly string[]): Promise<void> {
   }
 }
 
-/** Ends all faults, and deploys correct code. The cluster must then become healthy, by one `keep` at most, or by the switch. */
+/** Ends all faults, and deploys correct code. One `keep` at most, or the switch, must then heal the cluster. */
 async function recover(run: Run): Promise<void> {
   const { cluster } = run;
   await heal(run);

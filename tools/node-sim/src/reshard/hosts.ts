@@ -17,7 +17,7 @@ const RELEASED_FORMAT = 4;
 
 export interface Host extends ReadyNode {
   /** Those of the groups that run on it. */
-  replicas(): Replica[];
+  readonly replicas: () => Replica[];
 }
 
 /** What a client and a host have in common. */

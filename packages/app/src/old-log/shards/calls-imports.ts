@@ -53,10 +53,11 @@ export class CallsImports {
   async awaitPieces(host: AppHost, signal: AbortSignal, isEmpty: () => boolean): Promise<void> {
     const waitsUntil = host.clock.now() + MEMBER_GRACE;
     this.#members = undefined;
-    while (!signal.aborted && isEmpty() && this.#awaitsPieces) {
+    const leads = (): boolean => !signal.aborted;
+    while (leads() && isEmpty() && this.#awaitsPieces) {
       const members = await describeMembers(host);
       const counted = host.clock.now() < waitsUntil ? members : members.filter(([, code]) => code !== undefined);
-      if (!signal.aborted) this.#members = counted;
+      if (leads()) this.#members = counted;
       await waitFor(host.clock, POLL_INTERVAL, signal);
     }
   }

@@ -1,15 +1,11 @@
-import { backoff } from '../../internal/backoff.js';
 import { isJoint } from '../../model/configuration.js';
 import { eraOf } from '../../model/era.js';
-import { ChangeInProgressError, NotLeaderError, RaftError } from '../../model/errors.js';
+import { ChangeInProgressError, NotLeaderError } from '../../model/errors.js';
 import { replicaId } from '../../model/replica-ids.js';
 import { nextNumber, presentNumber, type ReplicaRequest } from '../../model/replica-numbers.js';
-import type { Clock } from '../../ports/clock.js';
-import { errorBeforeStart } from '../calls/bounded-call.js';
 import { notApplied } from '../calls/call-errors.js';
 import type { CallerOptions } from '../calls/call-options.js';
 import { countDown } from '../calls/retry-during-changes.js';
-import { waitFor } from '../wait-for.js';
 import type { AddedReplica } from './administration.js';
 import type { GroupDriver } from './group-driver.js';
 
