@@ -10,7 +10,6 @@ import { createFile, withFile } from './support/plain.js';
 
 const ADD = 'INSERT INTO t (v) VALUES (random()) RETURNING id';
 const FILE = 'state/main/app.db';
-const COLUMN = 'ALTER TABLE t ADD w DEFAULT 7';
 
 /** A query would not show that, because the leader serves it. */
 async function hasApplied({ raft }: DeclaredNode<SqlApp>, leader: DeclaredNode<SqlApp>): Promise<void> {
