@@ -42,6 +42,20 @@ describe('the end of a log of calls in SQLite', () => {
     await until(() => nodes.every(({ raft }) => raft.status().firstIndex > 1), 'all drop their calls');
   });
 
+  it('waits while the build could not serve the result, as that of a move with an edited SQL text', async () => {
+    await using cluster = await Cluster.of(1);
+    await ((await cluster.start('n1', {}, asReleased(app))) as unknown as Node).commands.draw();
+    const moveTo = ({ state }: SqlApp) => defineApp({ ...app, state, replicate: 'changes', previous: app });
+    const edited = await cluster.start('n1', {}, moveTo(sqlApp(`${ROWS}; CREATE TABLE u (v)`)));
+    const reason = 'the SQL of the applied migration schema has changed';
+    await cluster.logged(`the log of calls cannot end, because ${reason}`);
+    await (edited as unknown as Node).commands.draw();
+    expect(String((await edited.status()).switchWaitsFor)).to.include(`n1: ${reason}`);
+    const node = await cluster.start('n1', {}, moveTo(app));
+    await switched(node);
+    expect(await node.queries.read('SELECT v FROM t')).to.have.length(2);
+  });
+
   it('waits for a command whose statements would not fit into an entry', async () => {
     await using cluster = await Cluster.of(2);
     await Promise.all(['n1', 'n2'].map((id) => cluster.start(id, {}, asReleased(app)))).then(([node]) =>

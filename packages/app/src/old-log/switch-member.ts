@@ -15,6 +15,7 @@ import {
   type SwitchRequest,
   type SwitchResponse,
 } from './switch-messages.js';
+import { conflictAfterSwitch } from './switch-result.js';
 
 export interface SwitchMemberDeps extends NewLimitsDeps {
   readonly machine: CallsMachine;
@@ -56,9 +57,11 @@ export class SwitchMember {
     return mode !== 'changes' && code.keepsCalls !== true;
   }
 
-  /** The limits of a log of changes that this node has found exceeded, on shards in any of its groups. */
+  /** A conflict of this build, and the limits that this node has found exceeded, on shards in any of its groups. */
   obstacles(): string[] {
-    return this.#isPending ? this.#limits.obstacles() : [];
+    if (!this.#isPending) return [];
+    const conflict = conflictAfterSwitch(this.#deps.machine);
+    return [...(conflict === undefined ? [] : [conflict]), ...this.#limits.obstacles()];
   }
 
   describe(): Omit<Readiness, 'version'> {
@@ -78,7 +81,7 @@ export class SwitchMember {
     const reasons = ids.map((id) => {
       let member: Readiness | undefined = id === self ? { version, ...this.describe() } : members.descriptions.get(id);
       if (isBrief && id !== self && member?.obstacles?.[0] !== undefined)
-        member = { ...member, obstacles: ['a limit is exceeded there'] };
+        member = { ...member, obstacles: ['has an obstacle, which its own status names'] };
       return [id, [...reasonsOf(member, version), ...[member?.backupProblem ?? []].flat()]] as const;
     });
     const isMigrated = machine.meta.manifest?.version === version;

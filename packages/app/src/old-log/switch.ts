@@ -1,7 +1,7 @@
 // The leader's part in the end of a log of calls, the switch. There is no way back from it. The rules:
 //
-// 1. Nothing changes until every member runs this release with the version in force, and has found no limit of a log
-//    of changes exceeded. So a rollback works while the switch waits.
+// 1. Nothing changes until every member runs this release with the version in force, could serve the result, and has
+//    found no limit of a log of changes exceeded. So a rollback works while the switch waits.
 // 2. Each member then saves a backup for 0.4.0. A sharded service saves one of all groups instead.
 // 3. Changes build on equal states. So commands pause, and the members report their digests. If one differs or has an
 //    alarm, `keep` precedes the switch in the log, and no other replica applies a change to its own state.
@@ -12,8 +12,6 @@ import { RaftError } from '@lolraft/raft-core';
 import { backoff, invariant, type LogSwitch, waitFor } from '@lolraft/raft-core/internal';
 import { type Leader as GroupLeader, writeEntry } from '../group/leader.js';
 import { ONE_ENGINE_SINCE } from '../machine/messages.js';
-import { changedFields, type Manifest } from '../manifest.js';
-import { hasDatabase } from '../state/database.js';
 import type { CallsMachine } from './call-log.js';
 import {
   decodeSwitchMessage,
@@ -22,6 +20,7 @@ import {
   type SwitchRequest,
   type SwitchResponse,
 } from './switch-messages.js';
+import { switchResult } from './switch-result.js';
 
 type Leader = GroupLeader & { readonly machine: CallsMachine };
 
@@ -104,15 +103,7 @@ async function prepareMembers(leader: Leader, logSwitch: LogSwitch): Promise<boo
 /** Rules 3 to 5. Resolves with the cause of a failure that `status` does not show. @throws {RaftError} */
 async function switchInPause(leader: Leader, logSwitch: LogSwitch, timeout: number): Promise<string | undefined> {
   const { machine, host, log, signal } = leader;
-  const { code } = machine;
-  const logged = code.previous;
-  const { version } = logged.manifest;
-  const target: Manifest = {
-    ...logged.manifest,
-    version: version + 1,
-    replicate: 'changes',
-    lastVersion: code.lastVersion,
-  };
+  const { target, migrations } = switchResult(machine.code);
   if (!(await writeEntry(leader, { type: 'pause', target }))) return undefined;
   const pause = machine.meta.pause?.index;
   // On shards, keys that arrive end the pause.
@@ -144,10 +135,7 @@ async function switchInPause(leader: Leader, logSwitch: LogSwitch, timeout: numb
     );
     logSwitch.keepOwnState();
   }
-  // A log of calls has run the SQL of its schema, and no named migration in memory.
-  const { app } = changedFields(logged.manifest, code.manifest).length === 0 ? code : logged;
-  const migrations = hasDatabase(app) ? app.state.database.migrations : [];
-  invariant(machine.meta.manifest?.version === version, 'a log of calls ends at the version of its code');
+  invariant(machine.meta.manifest?.version === target.version - 1, 'a log of calls ends at the version of its code');
   await writeEntry(leader, { type: 'beginChanges', target, migrations, pause });
   return undefined;
 }
