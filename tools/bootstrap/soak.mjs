@@ -80,7 +80,7 @@ function steps(scale) {
     },
     {
       name: 'simulator-changes',
-      what: 'apps that replicate changes, with different code on each node, through faults, deploys and restores',
+      what: 'declared apps with different code on each node, through faults, deploys and restores',
       // A third of the seeds of `simulator-nodes` choose this scenario, so these begin after them.
       command: [
         'node',
@@ -90,6 +90,12 @@ function steps(scale) {
         '--seeds',
         `3001..${3_000 + Number(count(1_000))}`,
       ],
+      resultLines: /passed,|FAILED/,
+    },
+    {
+      name: 'simulator-reshard',
+      what: 'a sharded app through splits, merges, deploys and the end of its log of calls, on three and six hosts',
+      command: ['node', 'tools/node-sim/dist/src/main.js', '--scenario', 'reshard', '--seeds', `1..${count(2_000)}`],
       resultLines: /passed,|FAILED/,
     },
     {
@@ -202,7 +208,11 @@ function steps(scale) {
     ].map(([name, commit]) => ({
       name,
       what: `rolling upgrades and downgrades of each kind of service from the released ${commit}, under load`,
-      command: npm('tools/compatibility/test/rolling.system.ts', 'tools/integration/test/upgrade.release.ts'),
+      command: npm(
+        'tools/compatibility/test/rolling.system.ts',
+        'tools/compatibility/test/rolling-class.system.ts',
+        'tools/integration/test/upgrade.release.ts',
+      ),
       prepare: () => releasedPrograms(commit),
       resultLines: /writes|passed,|FAILED/,
     })),
@@ -229,8 +239,8 @@ function steps(scale) {
     },
     {
       name: 'chaos-changes',
-      what: 'nondeterministic apps that replicate changes, in memory and in SQLite, under kills, pauses and cuts',
-      command: npm('tools/chaos', '--grep', 'replicates changes under faults'),
+      what: 'nondeterministic apps in memory and in SQLite, under kills, pauses and cuts',
+      command: npm('tools/chaos', '--grep', 'a nondeterministic app under faults'),
       env: { LOL_CHAOS_SECONDS: count(450), LOL_CHAOS_SEED: SEED },
       resultLines: /comparisons|seed \d+|passed,|FAILED/,
     },

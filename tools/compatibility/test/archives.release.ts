@@ -5,7 +5,8 @@ import { type ArchivedStates, archiveOf, awaitArchive, startArchiving, verifyHis
 import { Cluster } from '../src/cluster.js';
 import { recordings, releases, ROOT } from '../src/fixtures.js';
 import { type Flags, serviceNamed } from '../src/services.js';
-import { check } from './support/data.js';
+import { awaitChanges } from '../src/switch.js';
+import { check, expectNoAlarm } from './support/data.js';
 
 for (const release of releases('archives'))
   for (const { name, file } of recordings(release, 'archives'))
@@ -33,6 +34,7 @@ for (const release of releases('archives'))
       it('restores the latest state, which takes a write', async () => {
         await restore();
         await check(restored, service, latest);
+        expectNoAlarm(restored);
       });
 
       it('restores the state of an earlier date', async () => {
@@ -45,16 +47,22 @@ for (const release of releases('archives'))
       it('is continued by its cluster, and then restores the writes of both builds', async () => {
         await startArchiving(cluster, service);
         expect(await service.contents(cluster)).to.equal(latest);
+        if (service.isDeclared) await awaitChanges(cluster);
         await service.write(cluster);
         const contents = await service.contents(cluster);
         await awaitArchive(cluster, service);
         await cluster.stop();
-        const { clusters } = await verifyHistories(cluster, service);
+        expectNoAlarm(cluster);
+        const backups = (await verifyHistories(cluster, service)).clusters.at(-1)?.backups ?? [];
         // The restart brings a second backup, unless the first is of a log of changes and records the same app build.
         const recordsBuild = name.startsWith('ledger-changes') && release !== '1e64c76';
-        // The way from a class to a log of changes brings two more.
-        const backups = (recordsBuild ? 1 : 2) + (name === 'class-app' ? 2 : 0);
-        if (!service.isSharded) expect(clusters.at(-1)?.backups).to.have.length(backups);
+        const hadCalls = service.isDeclared === true && !name.startsWith('ledger-changes');
+        if (hadCalls && !service.isSharded) {
+          // The end of the log of calls gives version 2, and a backup of its own. The leader may take one of each
+          // version too, if it is not overtaken by the next. A class has version 0.
+          expect(backups.at(-1)?.name).to.match(/-2$/);
+          expect(backups).to.have.length.within(2, name === 'class-app' ? 5 : 4);
+        } else if (!service.isSharded) expect(backups).to.have.length(recordsBuild ? 1 : 2);
         await restore();
         expect(await service.contents(restored))
           .to.equal(contents)
