@@ -1,7 +1,15 @@
 import { readFileSync } from 'node:fs';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { type ArchivedStates, archiveOf, awaitArchive, startArchiving, verifyHistories } from '../src/archives.js';
+import {
+  type ArchivedStates,
+  archiveOf,
+  awaitArchive,
+  startArchiving,
+  verifyArchive,
+  verifyHistories,
+} from '../src/archives.js';
 import { Cluster } from '../src/cluster.js';
 import { recordings, releases, ROOT } from '../src/fixtures.js';
 import { type Flags, serviceNamed } from '../src/services.js';
@@ -51,18 +59,18 @@ for (const release of releases('archives'))
         await service.write(cluster);
         const contents = await service.contents(cluster);
         await awaitArchive(cluster, service);
+        const backsUpSwitch = service.isDeclared === true && !service.isSharded && !name.startsWith('ledger-changes');
+        // A backup's name ends with the version of its state, which the end of the log of calls makes 2.
+        const newest = async () => (await verifyArchive(cluster)).clusters.at(-1)?.backups.at(-1)?.name ?? '';
+        if (backsUpSwitch) await until(async () => (await newest()).endsWith('-2'), 'a backup that needs no calls');
         await cluster.stop();
         expectNoAlarm(cluster);
         const backups = (await verifyHistories(cluster, service)).clusters.at(-1)?.backups ?? [];
         // The restart brings a second backup, unless the first is of a log of changes and records the same app build.
         const recordsBuild = name.startsWith('ledger-changes') && release !== '1e64c76';
-        const hadCalls = service.isDeclared === true && !name.startsWith('ledger-changes');
-        if (hadCalls && !service.isSharded) {
-          // The end of the log of calls gives version 2, and a backup of its own. The leader may take one of each
-          // version too, if it is not overtaken by the next. A class has version 0.
-          expect(backups.at(-1)?.name).to.match(/-2$/);
-          expect(backups).to.have.length.within(2, name === 'class-app' ? 5 : 4);
-        } else if (!service.isSharded) expect(backups).to.have.length(recordsBuild ? 1 : 2);
+        // The switch has a backup of its own. The leader takes one of each version that lasts long enough.
+        if (backsUpSwitch) expect(backups).to.have.length.within(2, name === 'class-app' ? 5 : 4);
+        else if (!service.isSharded) expect(backups).to.have.length(recordsBuild ? 1 : 2);
         await restore();
         expect(await service.contents(restored))
           .to.equal(contents)

@@ -106,7 +106,9 @@ const HEADER_BYTES = 64;
           console.log(`      ${writes} writes`);
           if (mode === 'changes') return;
 
-          const [, saved = ''] = /can restore: the file (.+), without its header/.exec(cluster.log('n2')) ?? [];
+          // A new leader requests a newer backup, which replaces the one before.
+          const files = [...cluster.log('n2').matchAll(/can restore: the file (.+), without its header/g)];
+          const saved = files.at(-1)?.[1] ?? '';
           const backup = path.join(cluster.folder, 'calls.backup');
           writeFileSync(backup, readFileSync(saved).subarray(HEADER_BYTES));
           await Promise.all(IDS.map((id) => cluster.kill(id)));
