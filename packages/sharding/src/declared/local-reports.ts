@@ -45,7 +45,7 @@ export function buildOf(app: DeclaredApp): Omit<AppBuild, 'obstacles'> {
   return { id, version: app.version, endsCalls: keepsCalls !== true };
 }
 
-/** See `AppBuild.obstacles`. All groups of a host have found the same, and only those that log calls report it. */
+/** See `AppBuild.obstacles`. The backup of all shards takes snapshots, so an obstacle in any group must hold it. */
 export function obstaclesOf(shards: Shards): string[] {
-  return shards.find(([, { replica }]) => replica.machine.mode !== 'changes')?.[1].replica.switchObstacles() ?? [];
+  return [...new Set(shards.flatMap(([, { replica }]) => replica.switchObstacles()))];
 }

@@ -108,6 +108,21 @@ describe('the end of the logs of calls on shards', function () {
     expect(await cluster.connect(edited).queries.balance('fig')).to.equal(1);
   });
 
+  it('waits after edited code has replayed the calls of any shard', async () => {
+    await using cluster = await oldService(old1, ['h1']);
+    await cluster.admin.split('m');
+    await cluster.connect(old1).commands.deposit({ owner: 'pear', amount: 1 });
+    const deposit: typeof bank1.commands.deposit = (...call) => bank1.commands.deposit(...call);
+    await cluster.deploy(shardApp(defineApp({ ...bank1, commands: { ...bank1.commands, deposit } }), sharded1.keys), [
+      'h1',
+    ]);
+    await logged(cluster, 'h1 has found that earlier calls of deposit were run again');
+    expect(cluster.clusterVersions()).to.deep.equal([10]);
+    await cluster.deploy(sharded1, ['h1']);
+    await cluster.untilSwitched();
+    expect(await cluster.connect(sharded1).queries.balance('pear')).to.equal(1);
+  });
+
   it('makes replicas equal that have differed', async () => {
     let calls = 0;
     const app = defineApp({
