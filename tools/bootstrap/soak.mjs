@@ -202,7 +202,11 @@ function steps(scale) {
     ].map(([name, commit]) => ({
       name,
       what: `rolling upgrades and downgrades of each kind of service from the released ${commit}, under load`,
-      command: npm('tools/compatibility/test/rolling.system.ts', 'tools/integration/test/upgrade.release.ts'),
+      command: npm(
+        'tools/compatibility/test/rolling.system.ts',
+        'tools/compatibility/test/rolling-class.system.ts',
+        'tools/integration/test/upgrade.release.ts',
+      ),
       prepare: () => releasedPrograms(commit),
       resultLines: /writes|passed,|FAILED/,
     })),

@@ -34,7 +34,7 @@ interface Listing {
   readonly clusters: readonly {
     readonly id: string;
     readonly parent?: string;
-    readonly backups: readonly { readonly date: string }[];
+    readonly backups: readonly { readonly name: string; readonly date: string }[];
     readonly periods: readonly { readonly to: { readonly index: number } }[];
   }[];
 }

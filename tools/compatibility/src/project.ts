@@ -34,9 +34,14 @@ const CONFIGS = {
   'examples/docs': { compilerOptions: { ...COMMON, rewriteRelativeImportExtensions: true, allowJs: true } },
 };
 
-/** Released programs that use what a later release has removed, as its upgrade steps say: class apps and `keyedApp`. */
+/** Released programs that use what a later release has removed. Its changelog has an upgrade step for each. */
 const REMOVED: Readonly<Record<string, readonly string[]>> = {
-  '5959b35': ['examples/python-app.ts', 'examples/docs/docs-reference-class-apps'],
+  '5959b35': [
+    // It calls `connect(addresses)`, the client of class apps.
+    'examples/python-app.ts',
+    // Its programs start, connect to or test a class app.
+    'examples/docs/docs-reference-class-apps',
+  ],
 };
 
 /** Released programs in a temporary folder, compiled against the packages of one built checkout. */

@@ -14,6 +14,8 @@ export type Flags = Readonly<Partial<Record<'storage' | 'bootstrap' | 'restore' 
 export interface Service {
   readonly name: string;
   readonly isSharded: boolean;
+  /** Whether today's program is a declared app. If its data has a log of calls, that must end by itself. */
+  readonly isDeclared?: boolean;
   /** The storages that are recorded. The default is `wal` alone, because a storage does not know its app. */
   readonly storages?: readonly string[];
   /** Takes only checkpoints of kvs. A node that cannot read one then has no snapshot to fall back on. */
@@ -185,6 +187,7 @@ export const marker = (cluster: Cluster): string => cluster.file('first-version'
 function declaredApp(name: string, program: Program, isSharded: boolean): Service {
   return {
     ...app(name, program, isSharded),
+    isDeclared: true,
     backupTool: 'raftctl',
     async start(cluster, options) {
       if (program.includes('sqlite')) await prepareSqlite();
@@ -216,6 +219,7 @@ export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev' | 'chan
   return {
     name: ['ledger', ...variant].join('-'),
     isSharded: variant.includes('shards'),
+    isDeclared: true,
     async start(cluster, options) {
       if (variant.includes('sqlite')) await prepareSqlite();
       await serve('ledger.mjs', ...variant)(cluster, options);
@@ -229,7 +233,7 @@ export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev' | 'chan
   };
 }
 
-/** A ledger that replicates changes. Its second build has a migration. */
+/** A ledger that has logged changes from its start. Its second build has a migration. */
 function changesLedger(...variant: readonly ('keyless' | 'sqlite')[]): Service {
   const service = ledger('changes', ...variant);
   return {
@@ -254,6 +258,7 @@ export function tally(...variant: TallyVariant): Service {
   const service = app(['tally', ...variant].join('-'), 'tally.mjs', variant.includes('shards'), ...variant);
   return {
     ...service,
+    isDeclared: true,
     async start(cluster, options) {
       if (variant.includes('sqlite')) await prepareSqlite();
       await service.start(cluster, options);
@@ -269,10 +274,10 @@ export function tally(...variant: TallyVariant): Service {
 export const groups = app('groups', 'journals.mjs', false, 'groups');
 
 /** See `fixtures/programs/alarm.mjs`. Its contents are the keys of its effects. Only a backup is recorded. */
-export const overdueTimer: Service = { ...app('overdue-timer', 'alarm.mjs', false), storages: [] };
+export const overdueTimer: Service = { ...app('overdue-timer', 'alarm.mjs', false), isDeclared: true, storages: [] };
 
 /** It needs `installStarter`. */
-export const starter = app('starter', 'starter.mjs', false);
+export const starter: Service = { ...app('starter', 'starter.mjs', false), isDeclared: true };
 
 export const SERVICES: readonly Service[] = [
   { ...kvs('kvs', false), history: firstValue },
@@ -280,7 +285,7 @@ export const SERVICES: readonly Service[] = [
   kvsValues,
   lock,
   lockTokens,
-  app('class-app', 'bank.mjs', false),
+  { ...app('class-app', 'bank.mjs', false), isDeclared: true },
   keyedApp,
   { ...app('composed-app', 'composed.mjs', false), storages: ['rocksdb'] },
   { ...app('raft-app', 'journals.mjs', false), backupTool: 'raftctl' },

@@ -29,13 +29,6 @@ function archived(name: string, ...variant: TallyVariant): Scenario {
   };
 }
 
-/** A replay compares its results with the reports in the log, so this shows that the old entries do what they did. */
-async function assertNoAlarm(cluster: Cluster): Promise<void> {
-  const index = await cluster.commitIndex();
-  await until(async () => (await cluster.statuses()).every((each) => each.appliedIndex >= index), 'all have applied');
-  for (const id of IDS) assert.doesNotMatch(cluster.servers.log(id), /replicas differ/);
-}
-
 /** All three logs end at different entries. The longest ends with a command that was never committed. */
 function killedInTail(...variant: TallyVariant): Scenario {
   const scenario = archived('killed-in-tail', ...variant);
@@ -68,10 +61,9 @@ function killedInTail(...variant: TallyVariant): Scenario {
       assert(logs.every(hasComparedCommands));
     },
     check: {
-      title: 'applies the retry of its uncommitted command once, without an alarm',
+      title: 'applies the retry of its uncommitted command once',
       async run(cluster) {
         assert.equal(await cluster.run('tally.mjs', ['retry', ...variant]), 'committed uncommitted\n');
-        await assertNoAlarm(cluster);
       },
     },
   };
@@ -114,10 +106,9 @@ function killedInPause(...more: TallyVariant): Scenario {
       assert(await isPauseArchived(cluster));
     },
     check: {
-      title: 'migrates each row once, without an alarm',
+      title: 'migrates each row once',
       async run(cluster) {
         await cluster.run('tally.mjs', ['migrated', ...variant]);
-        await assertNoAlarm(cluster);
       },
     },
   };
@@ -156,14 +147,13 @@ function killedInMove(): Scenario {
       assert((await logsOf(cluster, 'directory')).filter(isSwitching).length >= 2, 'the move is in its switch');
     },
     check: {
-      title: 'completes the move, without an alarm',
+      title: 'completes the move',
       async run(cluster) {
         await until(async () => {
           const output = await listShards(cluster, '--json');
           const { shards, moves } = JSON.parse(output) as { shards: unknown[]; moves: unknown[] };
           return shards.length === 2 && moves.length === 0;
         }, 'the move has ended');
-        await assertNoAlarm(cluster);
       },
     },
   };
@@ -189,13 +179,12 @@ function killedInDispute(): Scenario {
       await awaitArchive(cluster, scenario.service);
       await cluster.kill();
     },
+    hasDispute: true,
     check: {
-      title: 'keeps the state of each replica until one is chosen',
+      title: 'gives all replicas the state of one',
       async run(cluster) {
-        assert.deepEqual(await drawn(cluster), recorded(cluster));
-        await cluster.run('raftctl', ['keep', 'n2', '--yes']);
-        const kept = recorded(cluster)[1];
-        await until(async () => (await drawn(cluster)).every((each) => each === kept), 'all have the state of n2');
+        await until(async () => new Set(await drawn(cluster)).size === 1, 'the replicas are equal');
+        assert(recorded(cluster).includes((await drawn(cluster))[0] ?? ''));
         await until(async () => (await cluster.statuses()).every((each) => !each.divergence), 'the alarm has ended');
       },
     },
@@ -230,10 +219,9 @@ function backToCalls(...variant: TallyVariant): Scenario {
       assert.deepEqual(parents, [undefined, clusters[0]?.id]);
     },
     check: {
-      title: 'logs calls, without an alarm',
+      title: 'logs changes again',
       async run(cluster) {
-        assert.equal(await modeOf(cluster), 'calls\n');
-        await assertNoAlarm(cluster);
+        assert.equal(await modeOf(cluster), 'changes\n');
       },
     },
   };

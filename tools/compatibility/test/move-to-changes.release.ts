@@ -43,11 +43,11 @@ describe(`a declared app of ${RELEASE}`, function () {
           `${id} applies`,
         );
       };
-      const rollOut = async (mode: string) => {
+      const rollOut = async () => {
         for (const id of IDS) {
           // A graceful stop takes a snapshot, so only a kill shows that the log is readable.
           await cluster.node(id).process?.stop(id === 'n2' ? 'SIGKILL' : 'SIGTERM');
-          await cluster.start(id, commandOf(id, 'new', mode));
+          await cluster.start(id, commandOf(id, 'new', 'changes'));
           await progress(id);
         }
       };
@@ -60,17 +60,14 @@ describe(`a declared app of ${RELEASE}`, function () {
         await until(() => cluster.log('n1').includes('Stop all nodes'), 'n1 refuses the others');
         await progress('n2');
         for (const id of IDS) await cluster.node(id).process?.stop(id === 'n2' ? 'SIGKILL' : 'SIGTERM');
-        await Promise.all(IDS.map((id) => cluster.start(id, commandOf(id, 'new'))));
+        await Promise.all(IDS.map((id) => cluster.start(id, commandOf(id, 'new', 'moving'))));
         await progress('n1');
         await withKey();
-        expect((await app.client.status()).clusterVersion).to.equal(10);
-        await rollOut('moving');
-        await until(async () => (await app.status()).migrations !== undefined, 'the app replicates changes');
+        await until(async () => (await app.status()).migrations !== undefined, 'the app logs changes');
         for (const id of IDS) await progress(id);
         await withKey();
-        expect((await app.client.status()).clusterVersion).to.equal(10);
-        expect((await raftctl('compact', '--no-erase')).stdout).to.include('from 2 on');
-        await rollOut('changes');
+        expect((await app.client.status()).clusterVersion).to.equal(11);
+        await rollOut();
         await withKey();
       };
       await Promise.all([operate().finally(() => (isOver = true)), write(), write(), write()]);
@@ -82,7 +79,7 @@ describe(`a declared app of ${RELEASE}`, function () {
       const backup = path.join(cluster.folder, 'changes.backup');
       await raftctl('snapshot', 'save', backup);
       await cluster.terminate('n1');
-      await rejects(run(commandOf('n1', 'old')), /version (9|10).*newer build/s);
+      await rejects(run(commandOf('n1', 'old')), /version (9|10|11).*newer build/s);
       // The refusal has left the directory as it was.
       await cluster.start('n1');
       for (const id of IDS) {

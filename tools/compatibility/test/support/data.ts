@@ -4,6 +4,7 @@ import { describe, it } from 'mocha';
 import { Cluster } from '../../src/cluster.js';
 import { recordings, releases, ROOT, STAGED, UNRELEASED } from '../../src/fixtures.js';
 import { type Service, serviceNamed } from '../../src/services.js';
+import { awaitChanges } from '../../src/switch.js';
 
 export type Tier = 'system' | 'release';
 
@@ -19,13 +20,28 @@ const IN_CI = [
 ];
 export const tierOf = (file: string): Tier => (IN_CI.some((pattern) => pattern.test(file)) ? 'system' : 'release');
 
-/** Compares what clients read with the recording, writes, and lets the pending work run. */
+/**
+ * Compares what clients read with the recording, writes, and lets the pending work run. A declared app is also read
+ * once it logs changes, and after another restart.
+ */
 export async function check(cluster: Cluster, service: Service, recorded: string, history = ''): Promise<void> {
   const contents = await service.contents(cluster);
   expect(contents + history).to.equal(recorded);
+  if (service.isDeclared) {
+    await awaitChanges(cluster);
+    expect(await service.contents(cluster), 'with a log of changes').to.equal(contents);
+    await cluster.stop();
+    await cluster.servers.startAll();
+    expect(await service.contents(cluster), 'after a restart').to.equal(contents);
+  }
   await service.write(cluster);
   expect(await service.contents(cluster)).to.not.equal(contents);
   await service.finish?.(cluster);
+}
+
+/** A replay compares its results with the reports in the log, so this shows that the old entries do what they did. */
+export function expectNoAlarm({ servers }: Cluster): void {
+  for (const { id } of servers.nodes) expect(servers.log(id), id).to.not.include('replicas differ');
 }
 
 const outcome = (service: Service): string =>
@@ -42,6 +58,7 @@ export function describeData(tier: Tier): void {
           await cluster.load(`${file}.tgz`);
           await service.start(cluster);
           await check(cluster, service, readFileSync(`${file}.txt`, 'utf8'), await service.history?.(cluster));
+          expectNoAlarm(cluster);
         });
       }
     });
@@ -55,6 +72,7 @@ export function describeData(tier: Tier): void {
           await using cluster = await Cluster.create(ROOT, { size: 1 });
           await service.start(cluster, { restore: `${file}.backup` });
           await check(cluster, service, readFileSync(`${file}.txt`, 'utf8'));
+          expectNoAlarm(cluster);
         });
       }
     });

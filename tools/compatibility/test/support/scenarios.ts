@@ -4,7 +4,7 @@ import { archiveOf } from '../../src/archives.js';
 import { Cluster } from '../../src/cluster.js';
 import { recordings, releases, ROOT } from '../../src/fixtures.js';
 import { SCENARIOS } from '../../src/scenarios.js';
-import { check, type Tier, tierOf } from './data.js';
+import { check, expectNoAlarm, type Tier, tierOf } from './data.js';
 
 export function describeScenarios(tier: Tier): void {
   for (const release of releases('scenarios'))
@@ -24,6 +24,7 @@ export function describeScenarios(tier: Tier): void {
             await service.start(cluster);
             await check(cluster, service, contents);
             await scenario.check?.run(cluster);
+            if (!scenario.hasDispute) expectNoAlarm(cluster);
           }).timeout(900_000);
 
         if (archive !== undefined && tier === 'release')
@@ -34,6 +35,7 @@ export function describeScenarios(tier: Tier): void {
             await using cluster = await Cluster.create(ROOT, { size: service.isSharded ? 3 : 1 });
             await archive.restore(cluster, archiveOf(lost));
             await check(cluster, service, contents);
+            if (!scenario.hasDispute) expectNoAlarm(cluster);
           });
       }
     });
