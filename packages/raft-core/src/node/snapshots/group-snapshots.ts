@@ -267,7 +267,7 @@ export class GroupSnapshots {
     return result;
   }
 
-  /** The index of the backup that `saveRollbackBackup` has saved or found in this process. */
+  /** The index of the backup that `saveRollbackBackup` has saved or found since the start. */
   get rollbackIndex(): number | undefined {
     return this.#rollbackIndex;
   }
