@@ -309,7 +309,7 @@ export class HostGroups {
         this.#deps.storage.setNumber(id, former);
         throw error;
       }
-      this.#version.keep(groupOptions.clusterVersion);
+      this.#version.state(groupOptions.clusterVersion);
       this.#removed.delete(id);
       this.#stopped.set(id, stored);
       return this.#run(id, group, call);

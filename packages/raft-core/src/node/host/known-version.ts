@@ -1,7 +1,7 @@
 // What a host knows of the version of its cluster, from which its new and recovered groups get theirs (`raise.ts`).
 //
-// 1. It is the highest version that the host has seen: in its first group that has had a leader, as `main` has, or from
-//    a caller. No cluster loses a version, so all of these still hold.
+// 1. It is the highest version that the host has seen in the group that stands for the cluster. That is its first group
+//    that has had a leader, as `main` has, unless callers state the version of another, such as a directory of shards.
 // 2. A host that has seen none, but knows that its cluster has begun, takes the floor.
 // 3. Only an initial member that has met no cluster says `new`.
 import { isBlank } from '../../model/configuration.js';
@@ -19,8 +19,10 @@ interface KnownVersionDeps {
 
 export class KnownVersion {
   readonly #deps: KnownVersionDeps;
-  /** The highest version from any source but the running groups. 0: none. */
+  /** The highest version from `init`, and from groups that no longer run. 0: none. */
   #seen: number;
+  /** The highest `NewGroupOptions.clusterVersion`. 0: none. */
+  #stated = 0;
 
   constructor(deps: KnownVersionDeps, stored: StoredState) {
     this.#deps = deps;
@@ -31,11 +33,15 @@ export class KnownVersion {
   }
 
   /** See `Identity.clusterVersion`. */
-  readonly get = (): number | 'new' => Math.max(this.#seen, this.#ofGroups()) || 'new';
+  readonly get = (): number | 'new' => this.#stated || Math.max(this.#seen, this.#ofGroups()) || 'new';
 
-  /** Keeps what the running groups show, because one of them stops, or adds the version that a caller has stated. */
-  keep(stated = 0): void {
-    this.#seen = Math.max(this.#seen, this.#ofGroups(), stated);
+  /** Keeps what the running groups show, because one of them stops. */
+  keep(): void {
+    this.#seen = Math.max(this.#seen, this.#ofGroups());
+  }
+
+  state(version = 0): void {
+    this.#stated = Math.max(this.#stated, version);
   }
 
   /**
