@@ -82,15 +82,15 @@ export class Caller<K extends string | undefined> {
   constructor(app: DeclaredApp, route: Route<K>, options: DeclaredClientOptions) {
     const { manifest, migrations, waitsForVersion, tracing } = versionOf(app);
     const { name, version } = manifest;
-    this.#schemas = migrations === undefined ? {} : app.input;
+    this.#schemas = app.input;
     this.#route = route;
     this.#waits = waitsForVersion;
     this.#names = {
       app: name,
       cluster: options.cluster ?? name,
       version,
-      migrations: migrations && idsOf(migrations),
-      sqlHash: migrations && contentHashesOf(migrations).at(-1),
+      migrations: idsOf(migrations),
+      sqlHash: contentHashesOf(migrations).at(-1),
     };
     this.#timeout = options.timeout ?? 10_000;
     this.commands = methods(
