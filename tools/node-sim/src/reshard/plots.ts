@@ -1,7 +1,7 @@
 // What the operator of a sharded service does in one seed. Each plot ends with the newest release on all hosts.
 import type { Replica } from '@lolraft/app/internal';
 import { AppError } from '@lolraft/raft-core';
-import { insist } from '../world/raftctl.js';
+import { insist, statusOf } from '../world/raftctl.js';
 import { Violation } from '../world/world.js';
 import type { Build, Migration } from './app.js';
 import type { Host } from './hosts.js';
@@ -174,8 +174,11 @@ export const PLOTS = {
     }
     await awaitSwitch(service);
     if (random.chance(0.5)) await move(service);
-    else if (random.chance(0.5))
-      await hosts.roll(release(service, { isRandom: true, migration: random.chance(0.5) ? {} : undefined }));
+    else if (random.chance(0.5)) {
+      const migration = random.chance(0.5) ? {} : undefined;
+      await awaitEndOfWarning(service);
+      await hosts.roll(release(service, { isRandom: true, migration }));
+    }
   },
 
   /** The commands were never deterministic, so the replicas differ until the switch. */
@@ -203,6 +206,14 @@ async function awaitSwitch({ hosts, users }: Service): Promise<void> {
   const haveSwitched = (replicas: Replica[]): boolean => replicas.every(({ machine }) => machine.mode === 'changes');
   await hosts.ready();
   await users.during(hosts.untilEachShard('all shards end their logs of calls', haveSwitched), CALM);
+}
+
+/** The manual allows edited code only once `status` no longer names the log of calls, which a restart would replay. */
+function awaitEndOfWarning({ hosts: { world, cluster } }: Service): Promise<void> {
+  return world.until(
+    'status no longer names the log of calls',
+    async () => (await statusOf(cluster))?.problems.every(({ kind }) => kind !== 'switch') === true,
+  );
 }
 
 /** Call it without load. */
