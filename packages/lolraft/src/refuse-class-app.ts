@@ -23,6 +23,7 @@ export function classAppError(caller: string, creation: string, ifRaftApp?: stri
     '    queries: { /* a function (state, input) for each kind of query */ },',
     '  });',
     'Start the nodes with the same cluster, members and folder. Then deploy clients with connect(app, addresses).',
+    'Once migrate has run, old clients are refused, and there is no way back: read docs/reference/old-data.md first.',
   ];
   if (ifRaftApp !== undefined) lines.push(`For a RaftApp, ${ifRaftApp}`);
   return new InvalidArgumentError(lines.join('\n'));

@@ -128,7 +128,9 @@ describe('raftctl and a declared app', function () {
       await using again = await open(odd.id, fees[leader.id]!);
       await until(() => again.raft.status().divergence?.repairing, 'the difference is found again');
       await until(() => again.raft.status().leader === leader.id, 'the leader');
-      expect(await raftctl('keep', again.id, '--endpoints', address).catch(String)).to.include('will be lost');
+      expect(await raftctl('keep', again.id, '--endpoints', address).catch(String))
+        .to.include('will be lost')
+        .and.include('start the previous code instead');
       expect((await raftctl('keep', leader.id, '--endpoints', address)).stdout).to.include(`the state of ${leader.id}`);
       await raftctl('transfer', again.id, '--endpoints', address);
       expect(await again.queries.payments()).to.deep.equal([{ cents: 100 + fees[leader.id]! }]);

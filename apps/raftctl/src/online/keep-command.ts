@@ -27,10 +27,11 @@ async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): P
     return EXIT.ok;
   }
   const serves = divergence?.repairing !== true;
-  if (!(serves && id === best.leader) && call.options.yes !== true) {
+  if (!(serves && id === best.leader)) {
     const why = serves ? `is not the leader, ${best.leader ?? 'if there is one'}` : 'differs from the log';
     call.terminal.note(`raftctl: ${id} ${why}. Results that clients have received, and that ${id} lacks, will be lost`);
-    if (!(await call.confirm('go on? [y/N] ', '--yes'))) return EXIT.failed;
+    if (!serves) call.terminal.note('raftctl: if its code has changed, start the previous code instead');
+    if (call.options.yes !== true && !(await call.confirm('go on? [y/N] ', '--yes'))) return EXIT.failed;
   }
   const timeout = call.namedTimeout ?? SNAPSHOT_TIMEOUT_MS;
   // If the node crashes after the decision, it replays only what follows this snapshot.

@@ -17,8 +17,8 @@ export function editedInReplay({ calls, meta, rules, usesEngine }: CallsMachine,
 
 export function editedText(commands: readonly string[]): string {
   return (
-    `earlier calls of ${commands.join(', ')} were run again with another source text than the log records: ` +
-    'start the unchanged program, and keep its state with "raftctl keep" if it raises an alarm. ' +
-    'If only a build tool has changed the text, run "raftctl compact --no-erase"'
+    `earlier calls of ${commands.join(', ')} were run again with another source text than the log records. ` +
+    'If only a bundler or minifier has changed it, run "raftctl compact --no-erase". ' +
+    'If you have edited the code, start the unchanged program first, or the results of those calls are lost'
   );
 }

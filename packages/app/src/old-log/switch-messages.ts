@@ -38,7 +38,7 @@ export function decodeSwitchMessage<T extends SwitchRequest | SwitchResponse>(by
 
 /** What keeps a member from the switch, apart from its backup. @param version that of the log of calls. */
 export function reasonsOf(member: Readiness | undefined, version: number): readonly string[] {
-  if (member === undefined) return ['does not respond: start it, or remove it'];
+  if (member === undefined) return ['does not respond, or serves no declared app: start, repair or upgrade it'];
   if (member.endsCalls !== true) return ['runs a release before 0.5.0: upgrade it'];
   // A member with a higher version waits for its migration, which could never run afterwards.
   if (member.version !== version) return [`runs version ${member.version} of the app: deploy one version to all`];

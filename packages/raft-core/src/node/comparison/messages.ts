@@ -9,12 +9,15 @@ const REPLAY_ADVICE = withReason(
   'REPLAY_DIFFERS',
 );
 
-export const DECIDE = withReason('If the alarm stays, keep the state of the leader', 'DIVERGED');
+export const DECIDE = withReason(
+  'Only if the alarm stays with the code that wrote the log, keep the state of the leader: other results are lost',
+  'DIVERGED',
+);
 export const RECOMPUTED = 'its state was kept, but a replay has computed it anew. Its last results may have changed.';
 export const SERVES = 'Nothing is overwritten, and it goes on serving.';
 export const DISPUTED = `the replicas differ, and no majority agrees. ${SERVES} A failover changes results. ${CAUSES}`;
 export const CONTESTED = `other voters differ from this leader, whose results the clients have. ${SERVES} ${CAUSES}`;
-export const REPAIRS = 'It serves no calls until it has the snapshot of a peer.';
+export const REPAIRS = 'It serves no calls until it is kept, or has the snapshot of a peer.';
 export const WAITS = 'No majority confirms which state is right, so it serves no calls, and its log grows.';
 
 /** For a replica with an unapplied entry. The present leader may lack that entry too. */

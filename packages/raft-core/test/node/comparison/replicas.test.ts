@@ -515,6 +515,7 @@ describe('the comparison of replicas', () => {
         await cluster.until('the alarm', () => !isHealthy(node));
         expect(await readLocally(node)).to.equal('UNAVAILABLE');
         expect(node.group.status().divergence?.message).to.include('start the previous code again');
+        expect(node.group.status().divergence?.message).to.include('Only if the alarm stays with the code that wrote');
       }
       await cluster.stop(node.id);
       const previous = new SumApp();
