@@ -63,8 +63,10 @@ export class SwitchMember {
     return this.#host?.logStatus?.().snapshotIndex ?? Infinity;
   }
 
+  /** A database has stored the results of its calls at once. */
   get #edited(): string[] {
-    return this.#isPending ? editedInReplay(this.#deps.machine, this.#snapshotIndex) : [];
+    const { machine } = this.#deps;
+    return this.#isPending && !machine.usesEngine ? editedInReplay(machine, this.#snapshotIndex) : [];
   }
 
   /** What is wrong with this build, and the limits that this node has found exceeded in any of its groups. */

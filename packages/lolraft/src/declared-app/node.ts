@@ -103,6 +103,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     return {
       app: hosted,
       keep: async (state) => machine.engine && restored?.keep(machine.engine, state),
+      editedAfter: (index) => machine.editedAfter(index),
       close: () => hosted.close(),
     };
   };

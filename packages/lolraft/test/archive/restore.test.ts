@@ -80,6 +80,21 @@ describe('a restore from an archive', function () {
     expect(cluster.output).to.include(`"raftctl archive log": ${index} to `);
   });
 
+  it('refuses an edited command for calls that no digest confirms, unless that is accepted', async () => {
+    await using cluster = new ArchivedCluster();
+    const node = await cluster.start('n1', {}, oldNotes());
+    const index = await cluster.add(node, 'a');
+    await until(() => node.raft.status().appliedIndex >= index + 2, 'a mark and its report');
+    const rows = await node.queries.all();
+    await cluster.loseDisks();
+    const add: typeof notes.commands.add = (state, text, context) => notes.commands.add(state, text, context);
+    const rewritten = defineApp({ ...notes, commands: { ...notes.commands, add } });
+    const before = index + 1;
+    await rejects(cluster.restored({ before }, rewritten), /another source text of add .* --accept-differences/);
+    expect(await cluster.restored({ before, acceptDifferences: true }, rewritten)).to.deep.equal(rows);
+    expect(await cluster.restored({}, rewritten)).to.deep.equal(rows);
+  });
+
   it('needs no older code after a hot fix on a log of calls', async () => {
     await using cluster = new ArchivedCluster();
     let rows: string[] = [];

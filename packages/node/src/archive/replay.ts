@@ -32,6 +32,8 @@ export interface ReplayApp {
    * A piece of `state` is valid until the next is requested.
    */
   keep?(state: Pick<StoredSnapshot, 'read'>): Promise<void>;
+  /** The commands that it has run for entries after `index`, with another source text than the log records. */
+  editedAfter?(index: number): readonly string[];
   close(): MaybePromise<void>;
 }
 
@@ -60,10 +62,11 @@ const MAX_DIFFERENCES = 100;
  */
 export async function replayBundle(
   bundle: Bundle,
-  app: RaftApp,
+  instance: Pick<ReplayApp, 'app' | 'editedAfter'>,
   file: string,
   { acceptDifferences, onProgress, warn, signal }: ReplayOptions,
 ): Promise<void> {
+  const { app } = instance;
   const { header, sessions: storedSessions, close } = await openResource(bundle.backup());
   await close();
   const shown = (step: string, chunks: Parameters<typeof counted>[0]): AsyncIterable<Uint8Array> =>
@@ -84,17 +87,18 @@ export async function replayBundle(
   const sessions = await readSessions();
   const results = new ResultDigest(index, app.comparison, header);
   const differences: Difference[] = [];
-  const onDifference = (difference: Difference): void => {
+  const onDifference = (difference: Difference, cause = 'gives other results than the cluster had'): void => {
     const { from, to, isDisputed } = difference;
     if (!acceptDifferences && !isDisputed)
       throw new InvalidArgumentError(
-        `this code gives other results than the cluster had, for the entries ${from} to ${to}. To accept that, add ` +
+        `this code ${cause}, for the entries ${from} to ${to}. To accept that, add ` +
           '--accept-differences to "raftctl init", or set restore.acceptDifferences. ' +
           `Otherwise restore with the code of that time, or to before ${from}`,
       );
     if (differences.length < MAX_DIFFERENCES) differences.push(difference);
     else (differences.at(-1) as Difference).to = to;
   };
+  let comparedTo = index;
   const slicer = new TimeSlicer(systemClock());
   for await (const batch of bundle.entries(index)) {
     signal.throwIfAborted();
@@ -107,14 +111,21 @@ export async function replayBundle(
       const [response] = decision.type === 'apply' ? await apply(app, commands[next++] as AppliedCommand, slicer) : [];
       sessions.settle(batch.entry(at), decision, response);
       if (response !== undefined) results.add(at, response);
-      else compare(results, batch, at, onDifference);
+      else comparedTo = compare(results, batch, at, onDifference) ?? comparedTo;
       await slicer.yieldIfDue();
     }
     [index, term, time] = [batch.lastIndex, batch.term(batch.lastIndex), batch.time(batch.lastIndex)];
   }
+  const edited = instance.editedAfter?.(comparedTo) ?? [];
+  if (edited.length > 0)
+    onDifference(
+      { from: comparedTo + 1, to: index, isDisputed: false },
+      `has another source text of ${edited.join(', ')} than the cluster had, and no digest confirms its results`,
+    );
   if (differences.length > 0)
     warn(
-      'the restored state has other results than the cluster had, so check these entries with "raftctl archive log": ' +
+      'the restored state may have other results than the cluster had, so check these entries with ' +
+        '"raftctl archive log": ' +
         differences.map(({ from, to }) => `${from} to ${to}`).join(', '),
     );
   const state =
@@ -153,15 +164,22 @@ async function* commandsOf(
   }
 }
 
-function compare(results: ResultDigest, batch: EntryBatch, index: number, report: (found: Difference) => void): void {
+/** Returns the last entry whose result it has compared, if the entry at `index` ends a round. */
+function compare(
+  results: ResultDigest,
+  batch: EntryBatch,
+  index: number,
+  report: (found: Difference) => void,
+): number | undefined {
   const check = checkAt(batch, index);
   const round = check && results.pass(check, index);
   // The state that the operator has kept need not follow from the log.
   if (check?.type === 'keep') report({ from: index, to: index, isDisputed: true });
-  if (check?.type !== 'report' || round === undefined) return;
+  if (check?.type !== 'report' || round === undefined) return undefined;
   const differing = check.digests.filter((each) =>
     round.digests.some((own) => areComparable(each, own) && each.value !== own.value),
   );
   const isDisputed = differing.every(({ support }) => support === 'disputed');
   if (differing.length > 0) report({ from: round.firstCommand, to: round.mark, isDisputed });
+  return round.mark;
 }

@@ -117,7 +117,7 @@ export class RestoreFiles {
         const options = { acceptDifferences: this.#request?.acceptDifferences === true, warn, signal: this.#signal };
         const instance = await openApp(scratch);
         try {
-          await replayBundle(bundle, instance.app, replayed, { ...options, onProgress: progress });
+          await replayBundle(bundle, instance, replayed, { ...options, onProgress: progress });
           // `keep` may need the space for a copy of the app's files.
           await rm(file);
           await instance.keep?.({ read: () => scanState(replayed) });

@@ -30,7 +30,8 @@ async function archivedRows(run: Run, isDisputed = false): Promise<Row[] | undef
   const { value } = await client.read(ROWS);
   cluster.destroy();
   // No code can give disputed results again, so a warning that lists them is all that a restore can do.
-  const hasWarned = isDisputed && cluster.lines.some((line) => line.includes('the restored state has other results'));
+  const hasWarned =
+    isDisputed && cluster.lines.some((line) => line.includes('the restored state may have other results'));
   return hasConsent || hasWarned ? undefined : (decodeResult(value) as Row[]);
 }
 

@@ -42,7 +42,7 @@ export async function* readPoint(
     const app = openApp(stored, path.join(folder, 'state'));
     // The rows may still be the best that can be had.
     const replay = { ...options, warn: options.onDifference, acceptDifferences: true };
-    await replayBundle(bundle, app, replayed, replay).finally(() => app.close());
+    await replayBundle(bundle, { app }, replayed, replay).finally(() => app.close());
     yield* readFile(replayed);
   } finally {
     await rm(folder, { recursive: true, force: true });
