@@ -71,8 +71,6 @@ export interface AppReport extends AppStatus {
   readonly clockProblem?: string;
   /** Set while a restart would need the log of calls. Of the limits, it names only those that this node has found. */
   readonly switchProblem?: string;
-  /** Set if edited code may have given logged calls other results. A shutdown then takes no snapshot. */
-  readonly needsReplay?: true;
   /** Why this node's code cannot serve a state that has a log of changes. */
   readonly buildProblem?: string;
   /** Only with a log of changes. Older builds do not report it. */
@@ -150,7 +148,6 @@ export function combineReports(reports: readonly AppReport[]): AppReport {
     ...(build !== undefined && { build }),
     ...(clockProblem !== undefined && { clockProblem }),
     ...(switchProblem !== undefined && { switchProblem }),
-    ...(reports.some(({ needsReplay }) => needsReplay) && { needsReplay: true }),
   };
 }
 

@@ -1,7 +1,10 @@
 // A command that was edited together with the upgrade gives the calls in the log other results than their callers got.
-// Until a snapshot stores those, a start with the unchanged program restores the right ones. The switch would end that.
-// A build tool may change the text too, so the node serves on, and an operator's snapshot accepts the results.
-// A restore follows the same rule: the operator must accept such results, unless the log's digests confirm them.
+// A start with the unchanged program restores the right ones, until a snapshot stores the others. A build tool may
+// change the text too, so the node serves on. The rule: only the operator can request that such results are stored.
+//
+// - The node refuses each request for a snapshot, as by a backup or a shutdown, except that of `raftctl compact`.
+// - The switch waits for a snapshot.
+// - A restore needs `acceptDifferences`, unless the digests of the log confirm the results.
 import { changedCommands } from '../manifest.js';
 import type { CallsMachine } from './call-log.js';
 
@@ -14,7 +17,8 @@ export function editedInReplay({ calls, meta, rules }: CallsMachine, index: numb
 export function editedText(commands: readonly string[]): string {
   return (
     `earlier calls of ${commands.join(', ')} were run again with another source text than the log records. ` +
-    'If only a bundler or minifier has changed it, run "raftctl compact --no-erase". ' +
-    'If you have edited the code, start the unchanged program first, or the results of those calls are lost'
+    'If you have edited the code, start the unchanged program, and keep its state with "raftctl keep" if it then ' +
+    'raises an alarm. If only a bundler or minifier has changed the text, accept the results with ' +
+    '"raftctl compact --no-erase"'
   );
 }

@@ -63,21 +63,17 @@ export class SwitchMember {
     return this.#host?.logStatus?.().snapshotIndex ?? Infinity;
   }
 
-  /** A database has stored the results of its calls at once. */
-  get #edited(): string[] {
+  /** See edited-commands.ts. A database has stored the results of its calls at once. */
+  get needsReplay(): string | undefined {
     const { machine } = this.#deps;
-    return this.#isPending && !machine.usesEngine ? editedInReplay(machine, this.#snapshotIndex) : [];
+    const edited = this.#isPending && !machine.usesEngine ? editedInReplay(machine, this.#snapshotIndex) : [];
+    return edited.length > 0 ? editedText(edited) : undefined;
   }
 
   /** What is wrong with this build, and the limits that this node has found exceeded in any of its groups. */
   obstacles(): string[] {
     if (!this.#isPending) return [];
-    const conflict = conflictAfterSwitch(this.#deps.machine);
-    const edited = this.#edited;
-    const problems = [
-      ...(conflict === undefined ? [] : [conflict]),
-      ...(edited.length > 0 ? [editedText(edited)] : []),
-    ];
+    const problems = [conflictAfterSwitch(this.#deps.machine), this.needsReplay].flatMap((text) => text ?? []);
     return [...problems, ...this.#limits.obstacles()];
   }
 
@@ -106,12 +102,9 @@ export class SwitchMember {
   }
 
   /** In any mode. */
-  report(): Pick<AppReport, 'switchProblem' | 'needsReplay'> {
+  report(): Pick<AppReport, 'switchProblem'> {
     const switchProblem = this.#problem();
-    return {
-      ...(switchProblem !== undefined && { switchProblem }),
-      ...(this.#edited.length > 0 && { needsReplay: true }),
-    };
+    return switchProblem === undefined ? {} : { switchProblem };
   }
 
   #problem(): string | undefined {

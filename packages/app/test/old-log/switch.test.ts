@@ -1,3 +1,4 @@
+import { rejects } from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { RaftClient } from '@lolraft/raft-client';
 import { nodeId } from '@lolraft/raft-core';
@@ -247,7 +248,10 @@ describe('the end of a log of calls', () => {
     await using cluster = await used(notes, 1);
     await cluster.crashInto(edited);
     await cluster.waitsFor('earlier calls of add were run again with another source text');
-    expect(cluster.node('n1').replica.report().needsReplay).to.equal(true);
+    const { group } = cluster.node('n1');
+    const refusal = { code: 'INVALID_ARGUMENT', message: /takes no snapshot, because earlier calls of add/ };
+    await rejects(group.takeSnapshot(), refusal);
+    await rejects(group.checkpoint(), refusal);
     await cluster.crashInto();
     await cluster.until(() => cluster.node('n1').group.status().divergence, 'it differs from the edited code');
     await cluster.use(new RaftClient(cluster.connection())).keepState(nodeId('n1'));
@@ -255,13 +259,13 @@ describe('the end of a log of calls', () => {
     expect(await cluster.client.queries.ids()).to.deep.equal(['id-a']);
   });
 
-  it('goes on with another source text once an operator has taken a snapshot', async () => {
+  it('goes on with another source text once an operator has compacted the log', async () => {
     await using cluster = await used(notes, 1);
     await cluster.crashInto(
       defineApp({ ...notes, commands: { add: (state, text: string) => notes.commands.add(state, text) } }),
     );
     await cluster.waitsFor('raftctl compact');
-    await cluster.node('n1').group.checkpoint();
+    await cluster.node('n1').group.compact();
     await cluster.switched();
     expect(await cluster.client.queries.ids()).to.deep.equal(['id-a']);
   });

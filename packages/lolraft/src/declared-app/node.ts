@@ -145,8 +145,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       await development?.close();
       await folders.removeTemporary();
     },
-    wantsSnapshotOnClose: (appliedIndex) =>
-      appliedIndex > 0 && development === undefined && app.localReport().needsReplay !== true,
+    wantsSnapshotOnClose: (appliedIndex) => appliedIndex > 0 && development === undefined,
     metrics: appMetrics(options.app, app),
     overview: () => appOverview(app),
     lastMigration: () => app.localReport().build?.lastMigration,

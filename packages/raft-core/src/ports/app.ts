@@ -68,6 +68,11 @@ export interface AppComparison {
   readonly hasFailed?: (command: AppliedCommand) => boolean;
   /** @internal Whether this node is about to put a new `version` in force. Its own request of a scan then waits. */
   readonly expectsVersion?: () => boolean;
+  /**
+   * @internal Why a replay may give a better state than this one. A snapshot would end that, so `takeSnapshot` and
+   * `checkpoint` are refused. An operator's compaction is not, nor a snapshot that is due, so the log stays bounded.
+   */
+  readonly needsReplay?: () => string | undefined;
   /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
   readonly version?: () => number;
   /**

@@ -15,6 +15,7 @@ export function shardComparison(app: AppComparison, ownership: () => StoredOwner
     ...(app.repair !== undefined && { repair: app.repair }),
     ...(app.byMajority !== undefined && { byMajority: app.byMajority }),
     ...(app.version !== undefined && { version: app.version }),
+    ...(app.needsReplay !== undefined && { needsReplay: app.needsReplay }),
     ...(app.isRandom !== undefined && { isRandom: app.isRandom }),
     ...(state !== undefined && { state: () => withOwnership(ownership(), state()) }),
   };

@@ -1,3 +1,4 @@
+import { rejects } from 'node:assert/strict';
 import { type DeclaredApp, defineApp, Table } from '@lolraft/app';
 import { Caller, decodeResult } from '@lolraft/app/internal';
 import { systemClock } from '@lolraft/raft-core';
@@ -117,6 +118,8 @@ describe('the end of the logs of calls on shards', function () {
       'h1',
     ]);
     await logged(cluster, 'h1 has found that earlier calls of deposit were run again');
+    const groups = cluster.service.running.flatMap(({ host }) => [...host.groups.values()]);
+    await rejects(Promise.all(groups.map((group) => group.checkpoint())), /takes no snapshot/);
     expect(cluster.clusterVersions()).to.deep.equal([10]);
     await cluster.deploy(sharded1, ['h1']);
     await cluster.untilSwitched();

@@ -17,7 +17,7 @@ export const RECOMPUTED = 'its state was kept, but a replay has computed it anew
 export const SERVES = 'Nothing is overwritten, and it goes on serving.';
 export const DISPUTED = `the replicas differ, and no majority agrees. ${SERVES} A failover changes results. ${CAUSES}`;
 export const CONTESTED = `other voters differ from this leader, whose results the clients have. ${SERVES} ${CAUSES}`;
-export const REPAIRS = 'It serves no calls until it is kept, or has the snapshot of a peer.';
+export const REPAIRS = 'It serves no calls until it is repaired.';
 export const WAITS = 'No majority confirms which state is right, so it serves no calls, and its log grows.';
 
 /** For a replica with an unapplied entry. The present leader may lack that entry too. */

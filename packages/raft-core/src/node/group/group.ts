@@ -49,6 +49,7 @@ import { followsLeader } from '../comparison/deps.js';
 import type { WriteResult } from './proposals.js';
 import type { ReadResult } from './read-queue.js';
 import type { CompactionOptions } from '../snapshots/compaction-options.js';
+import type { GroupSnapshots } from '../snapshots/group-snapshots.js';
 import type { TakenSnapshot } from '../snapshots/snapshot-waiters.js';
 import { changedSettings, listSettings, settingChanges, type NodeChanges, type Settings } from './settings.js';
 import { groupStatus } from './status.js';
@@ -173,8 +174,7 @@ export class RaftGroup {
    * @throws {RaftError} if it cannot be stored, or the host has no snapshot store.
    */
   takeSnapshot(): Promise<TakenSnapshot> {
-    if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
-    return this.#driver.snapshots?.take() ?? Promise.reject(noSnapshots());
+    return this.#unlessReplayIsNeeded() ?? this.#withSnapshots((snapshots) => snapshots.take());
   }
 
   /**
@@ -183,14 +183,25 @@ export class RaftGroup {
    * @throws {RaftError} as `takeSnapshot`.
    */
   checkpoint(): Promise<TakenSnapshot> {
-    if (this.#driver.failure !== undefined) return Promise.reject(notApplied(this.#driver.failure));
-    return this.#driver.snapshots?.checkpoint() ?? Promise.reject(noSnapshots());
+    return this.#unlessReplayIsNeeded() ?? this.#withSnapshots((snapshots) => snapshots.checkpoint());
   }
 
   /** @internal Like `checkpoint`, but retains no trailing entries. */
   compact(): Promise<TakenSnapshot> {
     this.#driver.snapshots?.dropTrailing();
-    return this.checkpoint();
+    return this.#withSnapshots((snapshots) => snapshots.checkpoint());
+  }
+
+  #unlessReplayIsNeeded(): Promise<never> | undefined {
+    const reason = this.#driver.app.comparison?.needsReplay?.();
+    if (reason === undefined) return undefined;
+    return Promise.reject(new InvalidArgumentError(`this node takes no snapshot, because ${reason}`));
+  }
+
+  #withSnapshots(take: (snapshots: GroupSnapshots) => Promise<TakenSnapshot>): Promise<TakenSnapshot> {
+    const { failure, snapshots } = this.#driver;
+    if (failure !== undefined) return Promise.reject(notApplied(failure));
+    return snapshots === undefined ? Promise.reject(noSnapshots()) : take(snapshots);
   }
 
   /** @internal The open sessions, and their limit. */
