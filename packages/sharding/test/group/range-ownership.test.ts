@@ -268,3 +268,11 @@ describe('a group with staged shards', () => {
     expect([staged?.range, restoreProgress]).to.deep.equal([second, { done: 1, total: 2 }]);
   });
 });
+
+describe('what a group reports to its app', () => {
+  it('is a move in the source and the target from their first order on, so that neither migrates', () => {
+    const isMoving = ({ ownership }: Group): boolean | undefined => ownership.serving().isMoving;
+    expect([new Group(true), new Group(false)].map(isMoving)).to.deep.equal([false, false]);
+    expect(begin().map(isMoving)).to.deep.equal([true, true]);
+  });
+});
