@@ -187,6 +187,8 @@ export const PLOTS = {
     await users.during(hosts.world.sleep(3_000), CALM);
     await atSomeMoment(service, () => blackout(service, release(service, { isReleased: false })));
     await awaitSwitch(service);
+    // A group that a merge has emptied is no shard, but may still end its log, and repair its replicas.
+    await awaitEndOfWarning(service);
     await awaitEqualReplicas(service);
     hosts.mayDiffer = false;
     await move(service);
