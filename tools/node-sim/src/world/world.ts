@@ -80,7 +80,8 @@ export class World {
 
   log(text: string): void {
     const line = `${this.now.toFixed(0)} ${text.replaceAll(this.folder, '')}`;
-    this.#hash.update(line);
+    // A stack trace lacks the frames that V8 has inlined, so it differs between two runs of a seed.
+    this.#hash.update(line.replace(/ \| at .*/, ''));
     this.options.print?.(line);
   }
 
