@@ -138,6 +138,17 @@ describe('rule 20: the cluster version', () => {
         }
         expect([await versionOf(), await versionOf('x')]).to.deep.equal([initialVersion, initialVersion]);
       });
+
+    it('is 10 if init has chosen that, and all members restart as new ones before the first election', async () => {
+      const id = '2'.repeat(32);
+      const members = await startWithRecord({}, '');
+      for (const name of IDS) {
+        await cluster.start(name, { cluster: { id, initialVersion: 10 }, members });
+        await cluster.stop(name);
+      }
+      await restart({ cluster: { id }, members });
+      expect(await versionOf()).to.equal(10);
+    });
   });
 
   describe('of a later group', () => {
