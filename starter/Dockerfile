@@ -1,11 +1,10 @@
-# The full image can compile better-sqlite3 if its prebuilt binary cannot be downloaded.
-FROM node:24-bookworm AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /app
 COPY . .
-RUN npm_config_nodedir=/usr/local npm ci && npm run build && npm prune --omit=dev
+RUN npm ci && npm run build && npm prune --omit=dev
 
 # The image gets only these folders, so that no key, token or data gets into it.
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 ENV NODE_ENV=production HOST=0.0.0.0 PATH=/app/node_modules/.bin:$PATH
 WORKDIR /app
 COPY --from=build /app/package.json ./

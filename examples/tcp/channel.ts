@@ -25,7 +25,7 @@ export class TcpChannel implements Channel {
     this.socket = socket.setNoDelay();
     this.remote = remoteOf(socket);
     this.#maxFrameBytes = Math.max(maxFrameBytes, MAX_CLOSE_BYTES);
-    socket.on('data', (bytes) => this.#read(bytes));
+    socket.on('data', (bytes: Buffer) => this.#read(bytes));
     socket.on('drain', () => this.#events?.onDrain());
     socket.on('error', ({ message }) => (this.#end = { code: 1006, reason: message }));
     socket.on('end', () => socket.destroy());

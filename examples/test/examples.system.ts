@@ -104,7 +104,6 @@ describe('the examples', function () {
 
   it('notes keeps its rows when all nodes are killed', async function () {
     this.timeout(600_000);
-    execFileSync(process.execPath, [path.join(SOURCES, '../tools/bootstrap/build-sqlite.mjs')]);
     await using notes = await Example.prepare('notes', folder);
     const url = (port: number): string => `http://127.0.0.1:${notes.port(port)}/`;
     for (const count of [1, 2]) {

@@ -2,7 +2,6 @@
 // processes.
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
-import { isBuiltin } from 'node:module';
 import path from 'node:path';
 import process from 'node:process';
 import { build } from './build.mjs';
@@ -19,7 +18,6 @@ if (name === undefined || !existsSync(path.join(folder, `${name}.ts`))) {
   process.exit(2);
 }
 installIfNeeded();
-if (name === 'notes' && !isBuiltin('node:sqlite')) await import('./build-sqlite.mjs');
 const status = build([folder]);
 if (status !== 0) process.exit(status);
 

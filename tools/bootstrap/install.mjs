@@ -35,7 +35,7 @@ export function installed() {
 
 export function installIfNeeded() {
   if (installed()) return;
-  // npm 10 ignores `allowScripts`, so it may try to compile better-sqlite3. No command needs an install script.
+  // No command needs an install script, so one that fails must not stop it.
   for (const args of [['ci'], ['ci', '--ignore-scripts']]) {
     console.error(`installing dependencies: npm ${args.join(' ')}`);
     if (spawnSync(...npmCommand(args), { cwd: root, stdio: 'inherit' }).status === 0) return;

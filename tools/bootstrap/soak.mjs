@@ -185,8 +185,8 @@ function steps(scale) {
     })),
     {
       name: 'chaos-nodes',
-      what: 'kvs processes on Node 20, 22, 24 and 26 in one cluster, under faults; no replica may differ',
-      command: ['node', 'tools/chaos/chaos.mjs', '--node-versions', '20,22,24,26', '--seconds', count(900)],
+      what: 'kvs processes on two versions of V8 in one cluster, under faults; no replica may differ',
+      command: ['node', 'tools/chaos/chaos.mjs', '--node-versions', '24,26', '--seconds', count(900)],
       resultLines: /everything held|FAILED/,
     },
     {
@@ -225,7 +225,7 @@ function steps(scale) {
     },
     {
       name: 'chaos-app',
-      what: 'a declared app on Node 20 to 26 with restarts, and the tests of how chaos checks the comparison',
+      what: 'a declared app on two versions of V8 with restarts, and the tests of how chaos checks the comparison',
       command: npm('tools/chaos', '--grep', 'comparison of real processes'),
       env: { LOL_CHAOS_RESTARTS: count(200) },
       resultLines: /comparisons|passed,|FAILED/,

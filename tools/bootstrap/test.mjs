@@ -72,8 +72,6 @@ installIfNeeded();
 console.error('building what has changed');
 const built = build();
 if (built !== 0) process.exit(built);
-const needsSqlite = (job) => readManifest(job.project).tests?.sqlite && tierOf(job.files[0]) !== 'test';
-if (jobs.some(needsSqlite)) await import('./build-sqlite.mjs');
 
 // One seed for the complete run, so that the summary can name it.
 if (process.env.LOL_SEED === 'fresh') process.env.LOL_SEED = String(randomInt(2 ** 31));

@@ -2,16 +2,16 @@
 # From the root of the repository: docker build -f apps/lock/deploy/Dockerfile -t lock:0.5.0 .
 
 # The default storage, wal, runs on every processor. --storage rocksdb needs x64.
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /src
 COPY . .
 # The context has no .git. For --version, pass --build-arg LOL_COMMIT=$(git rev-parse HEAD).
 ARG LOL_COMMIT
-# No install script is needed, and that of better-sqlite3 may want a compiler.
+# No install script is needed.
 RUN npm ci --ignore-scripts --no-audit --no-fund && npx tsc -b apps/lock apps/raftctl \
     && node tools/packaging/bundle.mjs /app lock raftctl
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 ENV NODE_ENV=production \
     LOCK_DATA_DIR=/data \
     LOCK_HTTP_LISTEN=0.0.0.0:9464

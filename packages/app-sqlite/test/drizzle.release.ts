@@ -265,7 +265,7 @@ for (const [orm, kit, relations] of [
       cwd = mkdtempSync(path.join(tmpdir(), 'lol-drizzle-'));
       writeFileSync(path.join(cwd, 'package.json'), '{ "type": "module" }');
       writeFileSync(path.join(cwd, 'terminal.cjs'), TERMINAL);
-      const packages = [`drizzle-orm@${orm}`, `drizzle-kit@${kit}`, '@types/better-sqlite3@7.6.13', '@types/node@20'];
+      const packages = [`drizzle-orm@${orm}`, `drizzle-kit@${kit}`, '@types/better-sqlite3@7.6.13', '@types/node@26'];
       await run('npm', ['install', '--ignore-scripts', '--no-audit', ...packages], { cwd });
       for (const name of ['lolraft', '@lolraft', 'better-sqlite3'])
         symlinkSync(`${ROOT}node_modules/${name}`, path.join(cwd, 'node_modules', name));

@@ -6,47 +6,39 @@ import { ROOT } from './support/binding.js';
 import { Cluster, run } from './support/cluster.js';
 import { createFile, SHOP, SHOP_ROWS } from './support/plain.js';
 
-/** Fetches another version of Node from npm. */
-async function nodeOf(major: number): Promise<string> {
-  return (
-    await run('npm', ['exec', '--yes', `--package=node@${major}`, '--', 'node', '-p', 'process.execPath'])
-  ).stdout.trim();
-}
-
 describe('node:sqlite', function () {
   this.timeout(1_200_000);
 
-  for (const major of [22, 24])
-    it(`passes the same tests on Node ${major}`, async () => {
-      const files = [
-        'changes.test',
-        'named-migrations.test',
-        'damage.test',
-        'determinism.test',
-        'declared.test',
-        'dropped-promises.test',
-        'dump.test',
-        'extended-codes.test',
-        'free-pages.test',
-        'in-worker.system',
-        'migration.test',
-        'migration-folder.test',
-        'migration-pause.system',
-        'open-trial.system',
-        'query-state.test',
-        'plain-files.test',
-        'rewrite.test',
-        'statements.test',
-        'time-functions.test',
-        'touched-tables.test',
-        'wal.test',
-        'worker-queries.system',
-      ].map((name) => fileURLToPath(new URL(`${name}.js`, import.meta.url)));
-      const args = [`${ROOT}node_modules/mocha/bin/mocha.js`, '--no-config', '--timeout=60000', ...files];
-      await run(await nodeOf(major), args, { env: { ...process.env, LOL_SQLITE: 'node:sqlite' } }).catch(
-        (error: unknown) => expect.fail(`${String(error)}${(error as { stdout: string }).stdout}`),
-      );
-    });
+  it('passes the same tests', async () => {
+    const files = [
+      'changes.test',
+      'named-migrations.test',
+      'damage.test',
+      'determinism.test',
+      'declared.test',
+      'dropped-promises.test',
+      'dump.test',
+      'extended-codes.test',
+      'free-pages.test',
+      'in-worker.system',
+      'migration.test',
+      'migration-folder.test',
+      'migration-pause.system',
+      'open-trial.system',
+      'query-state.test',
+      'plain-files.test',
+      'rewrite.test',
+      'statements.test',
+      'time-functions.test',
+      'touched-tables.test',
+      'wal.test',
+      'worker-queries.system',
+    ].map((name) => fileURLToPath(new URL(`${name}.js`, import.meta.url)));
+    const args = [`${ROOT}node_modules/mocha/bin/mocha.js`, '--no-config', '--timeout=60000', ...files];
+    await run(process.execPath, args, { env: { ...process.env, LOL_SQLITE: 'node:sqlite' } }).catch((error: unknown) =>
+      expect.fail(`${String(error)}${(error as { stdout: string }).stdout}`),
+    );
+  });
 
   it('imports a file into the same cluster as better-sqlite3', async () => {
     await using cluster = await Cluster.of(1);
@@ -57,17 +49,16 @@ describe('node:sqlite', function () {
       const { sqlApp } = await import(${JSON.stringify(new URL('support/app.js', import.meta.url))});
       const [schema, file, folder, sqlite] = process.argv.slice(1);
       console.log(await importFile(sqlApp(schema), { file, folder, sqlite }));`;
-    const backupOf = async (node: string, sqlite: string): Promise<Buffer> => {
+    const backupOf = async (sqlite: string): Promise<Buffer> => {
       const args = ['--input-type=module', '-e', program, SHOP, file, cluster.path(randomUUID()), sqlite];
-      return readFileSync((await run(node, args)).stdout.trim());
+      return readFileSync((await run(process.execPath, args)).stdout.trim());
     };
-    const expected = await backupOf(process.execPath, 'better-sqlite3');
-    for (const major of [22, 24]) expect(await backupOf(await nodeOf(major), 'node:sqlite')).to.deep.equal(expected);
+    expect(await backupOf('node:sqlite')).to.deep.equal(await backupOf('better-sqlite3'));
   });
 
   it('beside better-sqlite3 is reported as a mix', async () => {
     await using cluster = await Cluster.of(2);
-    await cluster.spawn('n2', 'node:sqlite', [await nodeOf(24)]);
+    await cluster.spawn('n2', 'node:sqlite');
     const node = await cluster.start('n1');
     await node.commands.sql('INSERT INTO t (v) VALUES (random())');
     await cluster.logged(/(different builds of SQLite[^]*){2}/);

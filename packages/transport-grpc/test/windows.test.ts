@@ -118,7 +118,9 @@ describe('HTTP/2 connections of a node', () => {
     const node = await start('a', { timings: { clientKeepAlive: { interval: 20, timeout: 300 } } });
     const [socket, output] = [createConnection(node.port, '127.0.0.1'), new PassThrough()];
     output.pipe(socket);
-    const session = dial(node.port, { createConnection: () => Duplex.from({ readable: socket, writable: output }) });
+    // The types of Node lack a pair of its own streams.
+    const pair = { readable: socket, writable: output } as never;
+    const session = dial(node.port, { createConnection: () => Duplex.from(pair) });
     open(session, '/grpc.health.v1.Health/Check').end(Buffer.alloc(5)).resume();
     await once(session, 'ping');
     output.unpipe().resume();

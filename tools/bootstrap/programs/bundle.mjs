@@ -35,7 +35,7 @@ const COMMON = {
   bundle: true,
   platform: 'node',
   format: 'cjs',
-  target: 'node20',
+  target: 'node26',
   external: EXTERNAL,
   supported: { 'dynamic-import': false },
   define: { 'import.meta.url': 'bundleUrl' },

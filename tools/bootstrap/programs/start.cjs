@@ -66,10 +66,7 @@ const HEAP_FLAG = '--heap-growing-percent=200';
  * Set after startup, so that code that runs once is not optimized. V8 prints an error for a flag that it lacks.
  */
 function optimizerFlags(major = Number.parseInt(process.versions.node, 10)) {
-  if (major === 20) return '--interrupt-budget=20000';
-  return major >= 22 && major <= 26
-    ? '--invocation-count-for-maglev=50 --invocation-count-for-turbofan=300'
-    : undefined;
+  return major === 26 ? '--invocation-count-for-maglev=50 --invocation-count-for-turbofan=300' : undefined;
 }
 
 /** Runs a server with tuned V8 flags. */

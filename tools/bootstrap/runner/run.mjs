@@ -15,7 +15,7 @@ const HAS_GROUPS = process.platform !== 'win32';
 function environmentOf(project) {
   // Tests parse the output of the programs that they start.
   const env = { ...process.env, FORCE_COLOR: undefined };
-  // Node 20 reads these certificates at each start, which triples its startup time.
+  // Only tests that reach a registry need these certificates, which slow the start of a process.
   if (readManifest(project).tests?.network !== true) delete env.NODE_EXTRA_CA_CERTS;
   return env;
 }

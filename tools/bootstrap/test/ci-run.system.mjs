@@ -43,7 +43,6 @@ describe('.ci/run', () => {
       'examples/package.json': '{ "name": "examples" }',
       'packages/a/package.json': '{ "name": "a" }',
       'packages/snapshot-s3/test/support/radosgw.sh': '#!/bin/sh\nexit 1',
-      'tools/bootstrap/build-sqlite.mjs': '',
       'tools/bootstrap/lint.mjs': `import { execSync } from 'node:child_process'; execSync('lint');`,
       'tools/mutants/dist/src/main.js': script('mutants'),
       'tools/mutants/record.json': JSON.stringify({ mutant: { kills } }),

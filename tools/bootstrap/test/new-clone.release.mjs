@@ -36,7 +36,7 @@ describe('npm test in a clone of HEAD with core.autocrlf, in a path with a space
   });
   afterEach(() => rmSync(home, { recursive: true, force: true }));
 
-  for (const major of [22, 24, 26])
+  for (const major of [26])
     it(`passes on Node ${major}`, async () => {
       const { engines } = await prepareRuntimes([major]);
       // Another user cannot read npm's cache.

@@ -21,7 +21,7 @@ The nodes must have compared their replicas, and none may have reported a diverg
                      shards none are local)
   --serve "ARGS"     more arguments for kvs serve
   --node-versions LIST
-                     major versions of Node.js, such as 20,26; a node takes the next one at each start
+                     major versions of Node.js, such as 24,26; a node takes the next one at each start
   --released COMMIT  some nodes run this released commit, and some change their build at each start
   --expensive ws|grpc
                      another load: the most expensive legal requests of each API, under a small heap; with this
@@ -103,7 +103,7 @@ export function parseOptions(args: readonly string[]): CliOptions | 'help' {
 }
 
 function nodeVersion(text: string): number {
-  return numberIn('--node-versions', text, { min: 20, max: 99, whole: true });
+  return numberIn('--node-versions', text, { min: 24, max: 99, whole: true });
 }
 
 function readKind(text: string): ReadKind {

@@ -1,6 +1,6 @@
 import { RaftError } from '@lolraft/raft-core';
 import type { MapInput, MapOutput } from '@lolraft/raft-testkit';
-import { prepareSqlite, quickProgram, Random } from '@lolraft/tool-process-kit';
+import { quickProgram, Random } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect, type DeclaredClient } from 'lolraft';
 import { describe, it } from 'mocha';
@@ -66,7 +66,6 @@ describe('a nondeterministic app under faults', function () {
 
   for (const [kind, app] of Object.entries(STAMPED_MAPS))
     it(`is linearizable in ${kind}, and its replicas agree, with seed ${SEED}`, async () => {
-      await prepareSqlite();
       const runtimes = { ...OWN_RUNTIME, current: MAP };
       await using cluster = await ChaosCluster.start({ nodes: 3, serve: [kind], runtimes });
       const clients = Array.from({ length: CLIENTS }, () => connect(app, cluster.addresses, { timeout: BOUND }));

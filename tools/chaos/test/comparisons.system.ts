@@ -62,8 +62,8 @@ describe('a mixed cluster', () => {
     expect(await failureOf(checkComparisons(cluster, 10_000, baseline))).to.include('have compared their state');
   });
 
-  it('raises no false alarm for a declared app on Node 20, 22, 24 and 26', async () => {
-    const runtimes = { ...(await prepareRuntimes([20, 22, 24, 26])), current: LEDGER };
+  it('raises no false alarm for a declared app on two versions of V8', async () => {
+    const runtimes = { ...(await prepareRuntimes([24, 26])), current: LEDGER };
     await using cluster = await ChaosCluster.start({ nodes: 3, serve: [], runtimes });
     await using client = connect(ledger, cluster.addresses, { timeout: BOUND });
     const random = new Random(RESTARTS);

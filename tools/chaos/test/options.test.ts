@@ -18,8 +18,8 @@ describe('the options of a run', () => {
   });
 
   it('name the versions of Node.js and the released commit to mix', () => {
-    const options = parseOptions(['--node-versions', '20,26', '--released', '5959b355']);
-    expect(options).to.deep.include({ nodeVersions: [20, 26], released: '5959b355' });
+    const options = parseOptions(['--node-versions', '24,26', '--released', '5959b355']);
+    expect(options).to.deep.include({ nodeVersions: [24, 26], released: '5959b355' });
     for (const list of ['18', '20,', 'latest'])
       expect(() => parseOptions(['--node-versions', list])).to.throw(UsageError, /--node-versions/);
   });

@@ -1,4 +1,4 @@
-import { prepareSqlite, quickProgram, until } from '@lolraft/tool-process-kit';
+import { quickProgram, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect, type DeclaredClient } from 'lolraft';
 import { describe, it } from 'mocha';
@@ -41,7 +41,6 @@ describe('an app in SQLite under faults', function () {
   this.timeout(900_000 + SECONDS * 1_000);
 
   it(`applies each command and timer once, and its replicas agree, with seed ${SEED}`, async () => {
-    await prepareSqlite();
     const runtimes = { ...OWN_RUNTIME, current: ORDERS };
     await using cluster = await ChaosCluster.start({ nodes: 3, serve: [], runtimes });
     await using client = connect(orders, cluster.addresses, { timeout: BOUND });

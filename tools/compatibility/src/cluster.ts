@@ -47,7 +47,7 @@ export class Cluster implements AsyncDisposable {
     const endpoints = members.map(({ id }) => this.urlOf(id)).join(',');
     const ports = Object.fromEntries(members.map(({ id, port }) => [port, servers.node(id).port]));
     this.#variables = [
-      // Only npm needs this variable, which slows each start of Node 20.
+      // Only npm needs this variable, which slows the start of a process.
       '-u',
       'NODE_EXTRA_CA_CERTS',
       `LOL_PORT_MAP=${JSON.stringify(ports)}`,

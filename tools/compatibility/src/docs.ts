@@ -1,7 +1,6 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { prepareSqlite } from '@lolraft/tool-process-kit';
 import { FIXTURES } from './fixtures.js';
 import { Project } from './project.js';
 
@@ -33,7 +32,6 @@ interface Pages {
 
 /** Runs a program of the docs. Its output lacks what may vary: log indexes and snapshot sizes. */
 export async function outputOf(project: Project, program: string): Promise<string> {
-  if (program.includes('sqlite')) await prepareSqlite();
   const output = await project.run([await project.prepare(program)]);
   return output.replaceAll(/entry \d+( in \d+ bytes)?/g, 'entry N');
 }

@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -58,8 +58,9 @@ export class Project implements Disposable {
     cpSync(path.join(FIXTURES, release, sources), cwd, { recursive: true, filter: (file) => !removed.includes(file) });
     writeFileSync(path.join(cwd, 'package.json'), '{ "type": "module" }\n');
     writeFileSync(path.join(cwd, 'tsconfig.json'), JSON.stringify(CONFIGS[sources]));
-    // The tests of the examples build SQLite with a script in `tools`.
-    symlinkSync(path.join(ROOT, 'tools'), path.join(this.#home, 'tools'));
+    // The released tests of the examples run this script to compile better-sqlite3, which now has its binaries.
+    mkdirSync(path.join(this.#home, 'tools/bootstrap'), { recursive: true });
+    writeFileSync(path.join(this.#home, 'tools/bootstrap/build-sqlite.mjs'), '');
     symlinkSync(modules, path.join(this.#home, 'node_modules'));
     const { status, stdout, stderr } = spawnSync(process.execPath, [TSC], { cwd, encoding: 'utf8' });
     this.problems = status === 0 ? '' : `tsc failed:\n${stdout}${stderr}`;

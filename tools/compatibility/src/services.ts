@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { prepareSqlite } from '@lolraft/tool-process-kit';
 import type { Cluster, Program } from './cluster.js';
 import { ROOT } from './fixtures.js';
 
@@ -190,7 +189,6 @@ function declaredApp(name: string, program: Program, isSharded: boolean): Servic
     isDeclared: true,
     backupTool: 'raftctl',
     async start(cluster, options) {
-      if (program.includes('sqlite')) await prepareSqlite();
       if (options?.storage !== undefined) writeFileSync(marker(cluster), '');
       await serve(program)(cluster, options);
     },
@@ -221,7 +219,6 @@ export function ledger(...variant: readonly ('sqlite' | 'shards' | 'dev' | 'chan
     isSharded: variant.includes('shards'),
     isDeclared: true,
     async start(cluster, options) {
-      if (variant.includes('sqlite')) await prepareSqlite();
       await serve('ledger.mjs', ...variant)(cluster, options);
     },
     fill: write,
@@ -260,7 +257,6 @@ export function tally(...variant: TallyVariant): Service {
     ...service,
     isDeclared: true,
     async start(cluster, options) {
-      if (variant.includes('sqlite')) await prepareSqlite();
       await service.start(cluster, options);
     },
     fill: (cluster) => service.write(cluster),

@@ -2,16 +2,16 @@ import { execFile } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { prepareSqlite } from '@lolraft/tool-process-kit';
 import type { Cluster } from './cluster.js';
 import { FIXTURES, ROOT } from './fixtures.js';
 
-/** As docs/web-app.md has it, but with this checkout's binding of SQLite: its install script compiles for minutes. */
+/** As docs/web-app.md has it, but with this checkout's better-sqlite3, because older ones compile for minutes. */
 const INSTALL = `
 tar -xzf "$1" --no-same-owner
 npm run pack --prefix "$2" -- "$PWD/vendor" lolraft @lolraft/app-sqlite
 npm install --ignore-scripts --prefer-offline --no-audit --no-fund ./vendor/lolraft-*.tgz
-cp -R "$3/node_modules/better-sqlite3/build" node_modules/better-sqlite3
+rm -r node_modules/better-sqlite3
+cp -R "$3/node_modules/better-sqlite3" node_modules
 npm run build`;
 
 /** Runs a script in the cluster's folder `starter`, and returns its output. @throws with that output, if it fails. */
@@ -23,6 +23,5 @@ export async function inStarter(cluster: Cluster, script: string, ...args: reado
 
 /** Installs and builds the starter of a release, with the packages of the cluster's checkout. */
 export async function installStarter(cluster: Cluster, release: string): Promise<void> {
-  await prepareSqlite();
   await inStarter(cluster, INSTALL, path.join(FIXTURES, release, 'starter.tgz'), cluster.checkout, ROOT);
 }

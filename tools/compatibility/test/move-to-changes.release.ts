@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { buildCommit, ProcessCluster, prepareSqlite, until } from '@lolraft/tool-process-kit';
+import { buildCommit, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from 'lolraft';
 import { describe, it } from 'mocha';
@@ -20,7 +20,6 @@ describe(`a declared app of ${RELEASE}`, function () {
   this.timeout(1_200_000);
   for (const kind of ['memory', 'SQLite'])
     it(`moves to a log of changes under load, and the release then refuses its data, in ${kind}`, async () => {
-      await prepareSqlite();
       const released = await buildCommit(RELEASE);
       await using cluster = await new ProcessCluster().add(...IDS);
       const commandOf = installRolling(cluster, kind, released);

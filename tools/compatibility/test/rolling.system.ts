@@ -2,7 +2,7 @@ import { rejects } from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { makeLeader, ProcessCluster, prepareSqlite, until } from '@lolraft/tool-process-kit';
+import { makeLeader, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { connect } from 'lolraft';
 import { describe, it } from 'mocha';
@@ -29,7 +29,6 @@ const HEADER_BYTES = 64;
           ? 'serves on all nodes if it is not deterministic, and makes them equal'
           : `raises no alarm in ${kind}, with ${mode}`,
         async () => {
-          await prepareSqlite();
           await using cluster = await new ProcessCluster().add(...IDS);
           const commandOf = installRolling(cluster, kind, RELEASED ?? '');
           const start = (id: string, build: string, ...backup: string[]) =>

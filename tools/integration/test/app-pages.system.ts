@@ -1,5 +1,5 @@
 // Runs the programs that follow the openings of the pages on apps.
-import { prepareSqlite, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { blocksOf } from './support/pages/pages.js';
@@ -102,7 +102,6 @@ describe('the tasks of a page on apps', function () {
   });
 
   it('docs/deploying.md fills a new column in batches', async () => {
-    await prepareSqlite();
     await save([...programsOf('docs/deploying.md'), BACKFILL]);
     expect(await project.run('node --import tsx backfill.mts')).to.include('cents: 17500');
   });

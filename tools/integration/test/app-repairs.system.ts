@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { asReleased } from '@lolraft/app/internal';
 import { sqlite } from '@lolraft/app-sqlite';
-import { freePort, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { freePort, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { classApp, defineApp, jsonCodec, start, typedApp } from 'lolraft';
 import { afterEach, beforeEach, describe, it } from 'mocha';
@@ -105,7 +105,6 @@ describe('raftctl and a declared app', function () {
   });
 
   it('keep ends the wait of SQLite nodes whose rows differ, which a rollback does not', async () => {
-    await prepareSqlite();
     const members = { n1: address, n2: `ws://127.0.0.1:${await freePort()}` };
     const open = (id: string, fee: number, more = {}) => {
       const bank = defineApp({

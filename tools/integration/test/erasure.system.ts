@@ -1,6 +1,6 @@
 import { sqlite } from '@lolraft/app-sqlite';
 import { shardApp } from '@lolraft/sharding/declared';
-import { freePort, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { freePort, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { filesWith } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { defineApp, start } from 'lolraft';
@@ -12,7 +12,6 @@ describe('raftctl compact', function () {
   this.timeout(120_000);
 
   it('erases deleted text from the database, the log, snapshots and cached responses', async () => {
-    await prepareSqlite();
     using folder = newFolder();
     const n1 = `ws://127.0.0.1:${await freePort()}`;
     await using node = await start({
@@ -37,7 +36,6 @@ describe('raftctl compact', function () {
   });
 
   it('erases all else, but does not say so, until an R-tree with deleted rows is created again', async () => {
-    await prepareSqlite();
     using folder = newFolder();
     const n1 = `ws://127.0.0.1:${await freePort()}`;
     const schema = 'CREATE VIRTUAL TABLE places USING rtree(id, west, east, south, north); CREATE TABLE names (name)';

@@ -28,7 +28,6 @@ async function allReady(cluster: ProcessCluster): Promise<void> {
 
 async function startCluster(name: (typeof NAMES)[number], ...flags: string[]): Promise<ProcessCluster> {
   const kind: Kind = KINDS[name];
-  await kind.prepare?.();
   const cluster = await new ProcessCluster({ isReady: (node) => responds(node, 'livez') }).add('n1', 'n2', 'n3');
   const command = ({ id, httpPort }: ProcessNode) =>
     commandOf(cluster, name, id, '--http-listen', `127.0.0.1:${httpPort}`, ...flags);

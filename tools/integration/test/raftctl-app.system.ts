@@ -9,7 +9,7 @@ import { RaftNode } from '@lolraft/raft-core';
 import { ShardHost } from '@lolraft/sharding';
 import { hostShardedApp, shardApp } from '@lolraft/sharding/declared';
 import { MemoryStorage } from '@lolraft/storage-memory';
-import { freePort, LocalCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { freePort, LocalCluster, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { AppError, defineApp, effect, start, Table } from 'lolraft';
@@ -238,7 +238,7 @@ describe('raftctl app', function () {
   });
 
   it('counts the rows of SQLite, and has only the rights of its token', async () => {
-    await Promise.all([prepareSqlite(), listen(1, 'wss')]);
+    await listen(1, 'wss');
     await ok('cert', 'create-ca');
     await ok('cert', 'create-node', 'n1', '--host', '127.0.0.1');
     for (const role of ['read', 'write', 'admin'])

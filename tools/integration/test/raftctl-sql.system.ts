@@ -5,7 +5,7 @@ import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { connectionOf } from '@lolraft/cli';
 import { LinkProxy } from '@lolraft/raft-testkit/link';
 import { run } from '@lolraft/raftctl';
-import { freePorts, LocalCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { freePorts, LocalCluster, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { defineApp, start } from 'lolraft';
@@ -36,7 +36,6 @@ const shop = defineApp({
 describe('raftctl app sql', function () {
   this.timeout(120_000);
   const cluster = new LocalCluster();
-  before(prepareSqlite);
   afterEach(() => cluster[Symbol.asyncDispose]());
 
   async function startNodes(count: number, options: object = {}) {

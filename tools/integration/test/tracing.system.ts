@@ -3,14 +3,11 @@ import { rejects } from 'node:assert/strict';
 import { asReleased } from '@lolraft/app/internal';
 import { sqlite } from '@lolraft/app-sqlite';
 import { shardApp } from '@lolraft/sharding/declared';
-import { freePorts, LocalCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { freePorts, LocalCluster, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { context, propagation, SpanStatusCode, trace } from '@opentelemetry/api';
-import {
-  InMemorySpanExporter,
-  NodeTracerProvider,
-  type ReadableSpan,
-  SimpleSpanProcessor,
-} from '@opentelemetry/sdk-trace-node';
+import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-hooks';
+import { W3CTraceContextPropagator } from '@opentelemetry/core';
+import { InMemorySpanExporter, type ReadableSpan, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace';
 import { expect } from 'chai';
 import {
   AppError,
@@ -67,14 +64,15 @@ const OF_CALLS = ['command order', 'timer remind', ...EFFECT, ...EFFECT];
 describe('a trace', function () {
   this.timeout(120_000);
   const exporter = new InMemorySpanExporter();
-  const provider = new NodeTracerProvider({ spanProcessors: [new SimpleSpanProcessor(exporter)] });
+  const provider = new TracerProvider({ spanProcessors: [new SimpleSpanProcessor({ exporter })] });
   const cluster = new LocalCluster<Node>();
   let tracer: Tracer;
 
   before(async () => {
-    provider.register();
+    trace.setGlobalTracerProvider(provider);
+    context.setGlobalContextManager(new AsyncLocalStorageContextManager().enable());
+    propagation.setGlobalPropagator(new W3CTraceContextPropagator());
     tracer = await importRecipe();
-    await prepareSqlite();
   });
   afterEach(async () => {
     await cluster[Symbol.asyncDispose]();

@@ -81,9 +81,6 @@ export class Workspace {
    * @throws if the mutant's text is not found, or does not compile.
    */
   async with<T>(mutant: Mutant, use: () => Promise<T>): Promise<T> {
-    // Within a test, the first build of the binding would count as a hang.
-    if (projectOf(mutant) === 'packages/app-sqlite')
-      execFileSync(process.execPath, [path.join(this.#repo, 'tools/bootstrap/build-sqlite.mjs')]);
     const restore: (() => void)[] = [];
     try {
       for (const [file, code] of this.#compile(mutant)) {

@@ -91,7 +91,7 @@ export async function bundle(): Promise<string> {
     bundle: true,
     write: false,
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     banner: { js: "'use strict';" },
     define: { 'import.meta.url': JSON.stringify(import.meta.url) },
     external: EXTERNAL,

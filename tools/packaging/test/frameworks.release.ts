@@ -18,7 +18,7 @@ const files = new Map(
 const BUN = `@oven/bun-${process.platform}-${process.arch.replace('arm64', 'aarch64')}`;
 const PACKAGES = [
   ...['hono@4.13.28', '@hono/node-server@2.1.13', 'tsx@4.23.16', 'vite@8.4.6', `${BUN}@1.5.0`],
-  ...['next@16.5.3', 'react@19.3.1', 'react-dom@19.3.1', 'typescript@6', '@types/node@20', '@types/react@19'],
+  ...['next@16.5.3', 'react@19.3.1', 'react-dom@19.3.1', 'typescript@6', '@types/node@26', '@types/react@19'],
   ...['jest@30.5.2', '@swc/jest@0.2', '@swc/core@1'],
 ];
 

@@ -11,7 +11,7 @@ export { quickModules } from './quick-modules.js';
 export { type Change, changedProgram, quickProgram } from './quick-program.js';
 export { Random } from './random.js';
 export { type Exit, ServerProcess } from './server-process.js';
-export { prepareSqlite, SQLITE_BINDING } from './sqlite-binding.js';
+export { SQLITE_BINDING } from './sqlite-binding.js';
 export { type Condition, ends, until } from './wait.js';
 export { imitateWindows } from './windows.js';
 export { type CommandInfo, describeProgram } from './describe-program.js';

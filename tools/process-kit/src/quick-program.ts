@@ -54,7 +54,7 @@ export async function bundleModules(
     splitting: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     // An error takes its name from its class.
     keepNames: true,
     external: EXTERNAL,

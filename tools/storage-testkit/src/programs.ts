@@ -16,11 +16,11 @@ async function hold(open: Open, uid?: string): Promise<void> {
     const storage = await open();
     process.send?.('open');
     process.once('message', () => {
-      void storage.close().then(() => process.disconnect());
+      void storage.close().then(() => process.disconnect?.());
     });
   } catch (error) {
     const { code, message } = error as { code: string; message: string };
-    process.send?.(`${code}: ${message}`, () => process.disconnect());
+    process.send?.(`${code}: ${message}`, () => process.disconnect?.());
   }
 }
 

@@ -8,7 +8,7 @@ import { Connection } from './binding.js';
 /** The first version in which a checkpoint may run beside a write, as major, minor and patch in base 1,000. */
 const MIN_VERSION = 3_051_003;
 const ADVICE =
-  "pass sqlite: 'node:sqlite' on a current Node 22 or newer, " +
+  "pass sqlite: 'node:sqlite', " +
   "or install better-sqlite3 and pass sqlite: 'better-sqlite3' (for raftctl, as --sqlite NAME)";
 
 export interface Binding {

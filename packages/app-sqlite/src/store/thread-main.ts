@@ -1,4 +1,4 @@
-// The program of a `Thread`. It imports other packages only on demand: Node 20 opens all their modules at once.
+// The program of a `Thread`. It imports other packages only on demand, so that it starts soon and opens few files.
 import { parentPort, workerData } from 'node:worker_threads';
 import { Connection, WRITER_SETTINGS } from '../sql/binding.js';
 import { CREATE_RESET_TABLE, Functions, RESET_COUNTERS } from '../sql/functions.js';

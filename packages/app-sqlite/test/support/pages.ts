@@ -32,7 +32,7 @@ export const OUTPUT_OF_USE = "anna 36 { body: 'a', author: null }";
 /** Writes `NAME.mts`, and `NAME.mjs` to run it. */
 export function writeProgram(folder: string, name: string, source: string): void {
   writeFileSync(path.join(folder, `${name}.mts`), source);
-  const { code } = transformSync(source.replaceAll('.mts', '.mjs'), { loader: 'ts', target: 'node20' });
+  const { code } = transformSync(source.replaceAll('.mts', '.mjs'), { loader: 'ts', target: 'node26' });
   writeFileSync(path.join(folder, `${name}.mjs`), code);
 }
 

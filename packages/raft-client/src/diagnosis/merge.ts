@@ -6,9 +6,7 @@ type OfNode = Pick<Problem, 'subject' | 'detail'>;
 
 /** Sorted by key. */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [string, T[]][] {
-  const groups = new Map<string, T[]>();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return [...groups].sort(([a], [b]) => compareNames(a, b));
+  return [...Map.groupBy(items, keyOf)].sort(([a], [b]) => compareNames(a, b));
 }
 
 function nodeList(items: readonly OfNode[]): string {

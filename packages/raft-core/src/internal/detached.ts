@@ -15,7 +15,7 @@ let runDetached: (<T>(run: () => T) => T) | undefined;
 export function captureRootContext(Resource: new (type: string) => AsyncResource): void {
   const create = (): AsyncResource => new Resource('lol');
   const root = create();
-  // Before Node 24, `enterWith` changes the current resource for good, so each run gets its own.
+  // On some runtimes, `enterWith` changes the current resource for good, so each run gets its own.
   runDetached ??= (run) => root.runInAsyncScope(create).runInAsyncScope(run);
 }
 

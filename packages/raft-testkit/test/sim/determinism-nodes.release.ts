@@ -8,11 +8,11 @@ import { GOLDEN } from './golden.js';
 const BIN = fileURLToPath(new URL('../../src/cli/lol-sim.js', import.meta.url));
 const run = promisify(execFile);
 
-/** The seeds that also run on other versions of Node. */
+/** The seeds that also run on another version of V8. */
 const ELSEWHERE = [1, 11];
 
 describe('the simulator', () => {
-  for (const version of ['22', '24']) {
+  for (const version of ['24']) {
     it(`gives the same hashes on Node ${version}`, async function () {
       const node = ['exec', '--yes', `--package=node@${version}`, '--', 'node'];
       const about = ['--print', "process.version + ' ' + process.execPath"];

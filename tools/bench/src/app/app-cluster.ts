@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePorts, makeDataFolder, prepareSqlite, ServerProcess, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { freePorts, makeDataFolder, ServerProcess, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import type { Cluster } from '../cluster/cluster.js';
 import { Servers } from '../cluster/servers.js';
 import { KvsCluster, type KvsClusterOptions, profileFile } from '../kvs/kvs-cluster.js';
@@ -34,7 +34,6 @@ export async function startApp(
   if (module !== undefined && !prepared.has(module)) prepared.set(module, await prepareModule(module));
   const compiled = module === undefined ? undefined : prepared.get(module);
   const isModuleInSqlite = compiled !== undefined && existsSync(path.join(compiled, SQLITE_MARKER));
-  if (target === 'sqlite' || isModuleInSqlite) await prepareSqlite();
   const sqlite = isModuleInSqlite ? SQLITE_BINDING : undefined;
   const folder = makeDataFolder(data, 'app');
   const members = (await freePorts(3)).map((port, i) => ({ id: `n${i + 1}`, address: `ws://127.0.0.1:${port}` }));

@@ -63,7 +63,7 @@ export class GrpcConnection {
     this.#socket = socket;
     this.#headers = new RequestHeaders(address);
     socket.setNoDelay(true);
-    socket.on('data', (chunk) => {
+    socket.on('data', (chunk: Buffer) => {
       try {
         this.#parser.push(chunk, (received) => {
           this.#onFrame(received);

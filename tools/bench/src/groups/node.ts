@@ -78,7 +78,7 @@ async function handle(request: NodeRequest): Promise<NodeResponse> {
       return { type: 'done', written: await load(request.job) };
     case 'close':
       await host?.close();
-      setImmediate(() => process.disconnect());
+      setImmediate(() => process.disconnect?.());
       return { type: 'done' };
   }
 }

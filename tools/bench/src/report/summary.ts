@@ -39,16 +39,6 @@ export function median(values: readonly number[]): number {
     : ((sorted[middle - 1] as number) + (sorted[middle] as number)) / 2;
 }
 
-function groupBy<T, K>(values: readonly T[], key: (value: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>();
-  for (const value of values) {
-    const group = groups.get(key(value));
-    if (group === undefined) groups.set(key(value), [value]);
-    else group.push(value);
-  }
-  return groups;
-}
-
 function medianOf(all: readonly Measurement[], value: (m: Measurement) => number): number {
   return median(all.map(value));
 }
@@ -71,7 +61,7 @@ function usedOf(all: readonly Measurement[], used: (m: Measurement) => readonly 
 }
 
 export function summarize(measurements: readonly Measurement[]): Summary[] {
-  const groups = groupBy(measurements, ({ target, concurrency }) => `${String(concurrency)} ${target}`);
+  const groups = Map.groupBy(measurements, ({ target, concurrency }) => `${String(concurrency)} ${target}`);
   return [...groups.values()].map((all) => {
     const first = all[0] as Measurement;
     const latency = (key: keyof LatencySummary): number => medianOf(all, (m) => m.latency[key]);
@@ -106,7 +96,7 @@ export function summarize(measurements: readonly Measurement[]): Summary[] {
 /** Pairs the windows of both targets in order, so that shared noise cancels out. */
 export function ratios(measurements: readonly Measurement[]): Ratio[] {
   const result: Ratio[] = [];
-  for (const [concurrency, all] of groupBy(measurements, (m) => m.concurrency)) {
+  for (const [concurrency, all] of Map.groupBy(measurements, (m) => m.concurrency)) {
     const kvs = all.filter(({ target }) => target !== 'etcd');
     const etcd = all.filter(({ target }) => target === 'etcd');
     const pairs = kvs.slice(0, etcd.length).map((m, i) => [m, etcd[i] as Measurement] as const);

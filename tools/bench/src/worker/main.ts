@@ -55,6 +55,6 @@ process.once('message', (job: Job) => {
       send({ type: 'failed', message: failureText(error) });
     })
     .finally(() => {
-      process.disconnect();
+      process.disconnect?.();
     });
 });

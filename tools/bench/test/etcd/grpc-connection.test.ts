@@ -12,7 +12,7 @@ class EchoServer {
 
   async start(): Promise<string> {
     this.#server.on('session', (session) => this.#sessions.add(session));
-    this.#server.on('stream', (stream, headers) => {
+    this.#server.on('stream', (stream: ServerHttp2Stream, headers) => {
       this.requests.push(headers);
       // Ignore errors of streams that this server resets. Only the client's reaction matters.
       stream.on('error', () => undefined);

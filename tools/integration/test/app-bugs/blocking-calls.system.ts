@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { slowSum } from './statements.js';
@@ -90,8 +90,6 @@ describe('a call that blocks its node', function () {
   });
 
   describe('in a statement that cannot be stopped', () => {
-    before(prepareSqlite);
-
     for (const kind of ['command', 'query'])
       it(`blocks one node and ends no process, as a ${kind} that a follower forwards`, async () => {
         // Well above each limit and the election timeout, and well below the grace.

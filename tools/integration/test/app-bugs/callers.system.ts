@@ -2,7 +2,7 @@ import { DeclaredClient } from '@lolraft/app';
 import { Watchdog } from '@lolraft/app/internal';
 import { sqlite } from '@lolraft/app-sqlite';
 import type { RaftClient } from '@lolraft/raft-client';
-import { LocalCluster, prepareSqlite, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { LocalCluster, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { defineApp, start } from 'lolraft';
 import { before, describe, it } from 'mocha';
@@ -16,7 +16,6 @@ const app = defineApp({
 
 describe('the caller of a query that returns a promise', function () {
   this.timeout(120_000);
-  before(prepareSqlite);
 
   it('continues without the time limit of that query', async () => {
     await using cluster = new LocalCluster();

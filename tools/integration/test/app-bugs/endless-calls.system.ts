@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { prepareSqlite, until } from '@lolraft/tool-process-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { WebSocket } from 'ws';
@@ -83,8 +83,6 @@ describe('an endless call', function () {
   });
 
   describe('on SQLite', () => {
-    before(prepareSqlite);
-
     it('stops between two rows, also in the worker thread', async () => {
       await using service = await startService('database');
       const { queries } = service.client;

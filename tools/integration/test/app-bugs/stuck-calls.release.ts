@@ -1,11 +1,10 @@
-import { prepareSqlite, until } from '@lolraft/tool-process-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { before, describe, it } from 'mocha';
 import { failure, startService } from './service.js';
 
 describe('a call that does not return', function () {
   this.timeout(600_000);
-  before(prepareSqlite);
 
   it('ends one node, from a watch and from a timer', async () => {
     await using service = await startService('database', ['n1', 'n2', 'n3']);

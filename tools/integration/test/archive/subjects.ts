@@ -4,13 +4,7 @@ import { DeclaredClient } from '@lolraft/app';
 import { connect as connectKvs } from '@lolraft/kvs-client';
 import { decodeResponse, encodeCommand } from '@lolraft/kvs-client/internal';
 import { RaftClient } from '@lolraft/raft-client';
-import {
-  type Command,
-  type ProcessCluster,
-  prepareSqlite,
-  quickModules,
-  SQLITE_BINDING,
-} from '@lolraft/tool-process-kit';
+import { type Command, type ProcessCluster, quickModules, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { connect } from 'lolraft';
 import { bin } from '../support/shell.js';
@@ -124,7 +118,7 @@ const KVS: Subject = {
 export type Subjects = Readonly<Record<'memory' | 'SQLite' | 'calls' | 'kvs', Subject>>;
 
 export async function prepareSubjects(): Promise<Subjects> {
-  const [modules] = await Promise.all([quickModules(), prepareSqlite()]);
+  const modules = await quickModules();
   const at = (name: string): string => path.join(modules, '..', name);
   for (const name of ['app-main.js', 'apps.js']) copyFileSync(new URL(name, import.meta.url), at(name));
   writeFileSync(at('package.json'), '{"type":"module"}');

@@ -49,7 +49,6 @@ export class Service {
   }
 
   async bootstrap(): Promise<void> {
-    await (KINDS[this.kind] as Kind).prepare?.();
     await this.cluster.add(...IDS);
     mkdirSync(this.path('archive'));
     this.cluster.file('ca.pem', this.#authority.cert);

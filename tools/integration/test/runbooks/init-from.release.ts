@@ -60,7 +60,6 @@ describe('raftctl snapshot save, and init --from', function () {
   for (const [name, scheme] of cases)
     it(`restore ${name} over ${scheme}, after refusals that leave no file`, async () => {
       const kind: Kind = KINDS[name];
-      await kind.prepare?.();
       await using old = await waiting(name, scheme, 'old');
       await succeeds(old, 'init');
       await forEachWrite(kind, old, (store, n) => store.write(n));

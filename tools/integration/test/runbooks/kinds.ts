@@ -1,7 +1,7 @@
 import { KvsClient } from '@lolraft/kvs-client';
 import { LockClient } from '@lolraft/lock-client';
 import type { ClientTransport } from '@lolraft/raft-core';
-import { prepareSqlite, quickProgram, SQLITE_BINDING } from '@lolraft/tool-process-kit';
+import { quickProgram, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { connect, RaftAppClient, RaftClient } from 'lolraft';
 import { shardedTally, tally } from './app.js';
 import { TALLY_CODEC } from './raft-app.js';
@@ -24,8 +24,6 @@ export interface Store {
 /** A kind of service. */
 export interface Kind {
   readonly hasShards: boolean;
-  /** Builds what its servers need. */
-  readonly prepare?: () => Promise<void>;
   /** More environment variables of its servers. */
   readonly env?: Readonly<Record<string, string>>;
   /** Changes commands as "Your cluster" on the first page says. */
@@ -113,7 +111,6 @@ export const KINDS = {
   },
   'app in SQLite': {
     hasShards: false,
-    prepare: prepareSqlite,
     env: { APP_SQLITE: SQLITE_BINDING },
     translate: forApp,
     open: ({ endpoints, ...options }) => tallyStore(connect(sqliteTally, endpoints, options)),

@@ -44,7 +44,6 @@ export class Practice {
   }
 
   static async create(kind: Kind): Promise<Practice> {
-    await kind.prepare?.();
     return new Practice(kind, (await freePortRange(2 * NUMBERS)) - 1);
   }
 

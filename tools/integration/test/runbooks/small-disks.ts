@@ -45,7 +45,6 @@ export function useSmallDisks() {
 
   /** Starts the practice cluster, and runs the steps. */
   async function run(kind: Kind, steps: readonly string[], env: Record<string, string> = {}) {
-    await kind.prepare?.();
     const end = `trap '[ $? = 0 ] || { df -m "$CLUSTER"/n?; tail "$CLUSTER"/n?/log; }; kill $(jobs -p); wait' EXIT`;
     const greeting = kind === KINDS.kvs ? 'kvs put greeting hello' : '';
     const script = kind.translate([end, MACHINES, BOOTSTRAP, greeting, ...steps].join('\n'));

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { sqlite } from '@lolraft/app-sqlite';
-import { freePorts, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { freePorts, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { filesWith } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
 import { defineApp, start, Table } from 'lolraft';
@@ -67,7 +67,6 @@ export const ON_SQLITE = defineApp({
 
 /** Erases on three nodes. One of them is down at the deletion and at a first attempt. */
 export async function checkErasure(state: 'memory' | 'sqlite', storage: 'wal' | 'rocksdb'): Promise<void> {
-  await prepareSqlite();
   using folder = newFolder();
   const app = state === 'memory' ? NOTES : (ON_SQLITE as unknown as typeof NOTES);
   const [n1 = '', n2 = '', n3 = ''] = (await freePorts(3)).map((port) => `ws://127.0.0.1:${port}`);

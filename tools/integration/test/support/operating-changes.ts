@@ -6,7 +6,7 @@ import { type Database, sqlite } from '@lolraft/app-sqlite';
 import { connectionOf } from '@lolraft/cli';
 import { processTerminal } from '@lolraft/cli/internal';
 import { run } from '@lolraft/raftctl';
-import { freePort, LocalCluster, prepareSqlite, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { freePort, LocalCluster, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { type DeclaredApp, defineApp, start, Table } from 'lolraft';
 import { afterEach, before, it } from 'mocha';
@@ -167,7 +167,6 @@ export const exported = async (...args: (string | number)[]): Promise<number[]> 
 
 /** Call it in each suite. */
 export function useCluster(): void {
-  before(prepareSqlite);
   afterEach(() => cluster[Symbol.asyncDispose]());
 }
 

@@ -30,11 +30,11 @@ function problemsOf(text: string): string[] {
 }
 
 describe('every Dockerfile', () => {
-  it('builds and runs on Node 24', () => {
+  it('builds and runs on Node 26', () => {
     const starter = readFileSync(path.join(root, 'starter/Dockerfile'), 'utf8');
     for (const text of [starter, ...APPS.map((app) => app.file('Dockerfile'))]) {
       const stages = DockerfileParser.parse(text).getFROMs();
-      expect(stages.map((from) => from.getImage()?.split('-')[0])).to.deep.equal(['node:24', 'node:24']);
+      expect(stages.map((from) => from.getImage()?.split('-')[0])).to.deep.equal(['node:26', 'node:26']);
     }
   });
 });

@@ -9,7 +9,7 @@ import { Copy, DockerfileParser } from 'dockerfile-ast';
 import { after, before, describe, it } from 'mocha';
 import { shellBlocks } from '../support/pages.js';
 import type { Project } from '../support/project.js';
-import { addBinding, CHAPTER, edit, emptyProject, install } from './support/chapter.js';
+import { CHAPTER, edit, emptyProject, install } from './support/chapter.js';
 import { Nodes } from './support/nodes.js';
 import { useReconnectingBrowser, Visitor } from './support/visitor.js';
 
@@ -93,7 +93,6 @@ describe('the starter', function () {
     const { folder, command } = await buildImage(project);
     for (const name of ['src', '.lol', 'node_modules/vite'])
       expect(existsSync(path.join(folder, name)), name).to.equal(false);
-    await addBinding(project, folder);
     await using nodes = await new Nodes().add('n1');
     await nodes.startAll((node) => nodes.command(node, folder, command));
     const bob = new Visitor(await browser.open(`http://127.0.0.1:${nodes.node('n1').httpPort}`), 'bob');

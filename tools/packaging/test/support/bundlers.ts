@@ -67,7 +67,6 @@ export function testBundlers(bundlers: Record<string, string>): void {
       });
 
       it('names the packages that SQLite lacks, and writes, reads and restarts with them', async () => {
-        execFileSync(process.execPath, [path.join(root, 'tools/bootstrap/build-sqlite.mjs')]);
         using server = new Project();
         await bundle(marker, SQLITE_SERVER, server);
         const start = `node out/main.*js ${await freePort()}`;

@@ -3,7 +3,7 @@ import type { Command } from '@lolraft/tool-process-kit';
 import { Project } from '../../support/project.js';
 import { unpack } from './unpack.js';
 
-const BASE = 'docker.io/library/node:24-bookworm';
+const BASE = 'docker.io/library/node:26-bookworm';
 
 interface ImageConfig {
   readonly Entrypoint: readonly string[] | null;
@@ -41,13 +41,12 @@ export class Buildah implements AsyncDisposable {
     const project = this.#project;
     const base = await this.#run('from', 'scratch');
     await project.sh('debootstrap --variant=minbase bookworm base');
-    await unpack(project, `node-linux-${process.arch}@24`, 'base/usr/local');
+    await unpack(project, `node-linux-${process.arch}@26`, 'base/usr/local');
     await unpack(project, 'npm@11', 'base/usr/local/lib/node_modules/npm');
     await project.sh(`
       for name in npm npx; do ln -s ../lib/node_modules/npm/bin/$name-cli.js base/usr/local/bin/$name; done`);
-    // As if only the registry could be reached: no install script downloads a prebuilt SQLite.
     const registry = (await project.sh('npm config get registry')).trim();
-    writeFileSync(project.path('base/root/.npmrc'), `registry=${registry}\nbuild-from-source=better-sqlite3\n`);
+    writeFileSync(project.path('base/root/.npmrc'), `registry=${registry}\n`);
     const variables = ['PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'];
     const certificates = process.env['NODE_EXTRA_CA_CERTS'];
     if (certificates !== undefined) {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { LinkProxy } from '@lolraft/raft-testkit/link';
 import { isListening, until } from '@lolraft/tool-process-kit';
 import { shellBlocks } from '../../support/pages.js';
-import { addBinding, CHAPTER, edit, emptyProject, install } from '../support/chapter.js';
+import { CHAPTER, edit, emptyProject, install } from '../support/chapter.js';
 import { addMigration, buildOf, buildServer } from '../support/deploys.js';
 import { IDS, Nodes } from '../support/nodes.js';
 import { Bucket, BUCKET_ENV } from './bucket.js';
@@ -54,7 +54,6 @@ export class Deployment implements AsyncDisposable {
     const project = this.#project;
     await install(project);
     await project.sh(shellBlocks('Deploy it', CHAPTER)[0]);
-    await addBinding(project);
     edit(project, 'src/app.ts', "name: 'seats',", `name: 'seats', idempotency: { ttl: ${KEY_TTL} },`);
     edit(project, 'src/login.ts', "LOGIN_LIFETIME = '1h'", "LOGIN_LIFETIME = '7d'");
     const storage = `await WalStorage.open(options.folder, { segmentBytes: ${SEGMENT_BYTES} })`;

@@ -1,13 +1,12 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { applyDiff, prepareSqlite, replaceOnce } from '@lolraft/tool-process-kit';
+import { applyDiff, replaceOnce } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { root } from '../../../src/workspace.js';
 import { shellBlocks } from '../../support/pages.js';
 import { Project } from '../../support/project.js';
 
 export const CHAPTER = 'docs/web-app.md';
-const BINDING = 'node_modules/better-sqlite3/build';
 
 /** The chapter's blocks of one language. The first line of each is a comment that names a file of the starter. */
 export function fileBlocks(language: string): { readonly file: string; readonly text: string }[] {
@@ -15,14 +14,8 @@ export function fileBlocks(language: string): { readonly file: string; readonly 
   return [...blocks].filter(([, each]) => each === language).map(([, , file = '', text = '']) => ({ file, text }));
 }
 
-/** An empty project in which npm runs no install scripts. That of better-sqlite3 would compile for minutes. */
+/** An empty project in which npm runs no install scripts. */
 export const emptyProject = (): Project => new Project({ npm_config_ignore_scripts: 'true' });
-
-/** Stands in for the install script of better-sqlite3, with the binding that the checkout has compiled. */
-export async function addBinding(project: Project, folder = '.'): Promise<void> {
-  await prepareSqlite();
-  await project.sh(`cp -R ../lol/${BINDING} '${folder}/${path.dirname(BINDING)}'`);
-}
 
 /** Runs the chapter's first commands, except for the last, which keeps running. */
 export async function install(project: Project): Promise<void> {
@@ -30,7 +23,6 @@ export async function install(project: Project): Promise<void> {
   expect(commands).to.have.length.at.most(4);
   expect(commands.pop()).to.equal('npm run dev');
   await project.sh(commands.join('\n'));
-  await addBinding(project);
 }
 
 /** Replaces a text that the file must have exactly once. */
