@@ -8,7 +8,7 @@ import type { Database } from '../src/index.js';
 import { dump, DumpReader } from '../src/store/dump.js';
 import { Folder } from '../src/store/folder.js';
 import { sqlApp } from './support/app.js';
-import { BINDING } from './support/binding.js';
+import { BINDING, itBefore355, OLDER_BINDING } from './support/binding.js';
 import { failure } from './support/cluster.js';
 import { stored, TestReplica, textOf } from './support/test-replica.js';
 
@@ -121,7 +121,7 @@ describe('a snapshot of a database', () => {
       expect(await other.contents()).to.equal(await one.contents());
     });
 
-  for (const [schema, migration, message] of [
+  for (const [schema, migration, message, binding = BINDING] of [
     [
       "CREATE TABLE t (v, a AS (v ->> 'a'))",
       "ALTER TABLE t DROP a; INSERT INTO t VALUES ('{}'), (''); ALTER TABLE t ADD a AS (v ->> 'a')",
@@ -131,6 +131,7 @@ describe('a snapshot of a database', () => {
       'CREATE TABLE t (v, b NOT NULL DEFAULT (CAST(NULL AS INT)))',
       'ALTER TABLE t DROP b; INSERT INTO t VALUES (1); ALTER TABLE t ADD b NOT NULL DEFAULT (CAST(NULL AS INT))',
       'the column t.b (a row violates NOT NULL)',
+      OLDER_BINDING,
     ],
     [
       'CREATE TABLE t (v, a AS (date(v)))',
@@ -143,8 +144,8 @@ describe('a snapshot of a database', () => {
       'the table t (too many columns',
     ],
   ] as const)
-    it(`stays possible, because a migration fails for ${message}`, () => {
-      const writer = new Writer(BINDING, new Connection(BINDING, ':memory:'));
+    (binding === OLDER_BINDING ? itBefore355 : it)(`stays possible, because a migration fails for ${message}`, () => {
+      const writer = new Writer(binding, new Connection(binding, ':memory:'));
       const step = { app: sqlApp(schema), run: (db: unknown) => (db as Database).exec(migration) };
       expect(() => writer.migrate([step], { now: 0 }, true)).to.throw(`a snapshot could not copy ${message}`);
       writer.connection.close();

@@ -10,7 +10,7 @@ import { isDiskError } from '../src/sql/errors.js';
 import { schemaDifferences } from '../src/sql/outline.js';
 import { Writer } from '../src/sql/writer.js';
 import { ROWS, sqlApp } from './support/app.js';
-import { BINDING } from './support/binding.js';
+import { BINDING, itBefore355, OLDER_BINDING } from './support/binding.js';
 import { TestReplica } from './support/test-replica.js';
 
 function differences(actual: string, declared: string): string {
@@ -24,8 +24,8 @@ function differences(actual: string, declared: string): string {
   return found;
 }
 
-function migrate(from: string, change: string | ((db: Database) => unknown), to: string): void {
-  const writer = new Writer(BINDING, new Connection(BINDING, ':memory:'));
+function migrate(from: string, change: string | ((db: Database) => unknown), to: string, binding = BINDING): void {
+  const writer = new Writer(binding, new Connection(binding, ':memory:'));
   try {
     writer.migrate([{ app: sqlApp(from), run: () => undefined }], { now: 0 }, true);
     writer.commit();
@@ -95,12 +95,12 @@ describe('a migration', () => {
     expect(() => migrate(own, added, own + added)).to.throw('a virtual table reserves that name');
   });
 
-  it('cannot leave a virtual table without one of its shadow tables', () => {
+  itBefore355('cannot leave a virtual table without one of its shadow tables', () => {
     const table = (name: string): string =>
       `CREATE VIRTUAL TABLE ${name} USING fts5(a, b UNINDEXED, content='', contentless_unindexed=1)`;
-    expect(() => migrate(table('f'), 'ALTER TABLE f RENAME TO g; DROP TABLE f_content', table('g'))).to.throw(
-      'g_content',
-    );
+    expect(() =>
+      migrate(table('f'), 'ALTER TABLE f RENAME TO g; DROP TABLE f_content', table('g'), OLDER_BINDING),
+    ).to.throw('g_content');
   });
 
   it('can be committed after it has undone the creation of a virtual table', () => {
@@ -109,11 +109,11 @@ describe('a migration', () => {
     migrate('', (db) => expect(db.transaction(() => undone(db))).to.throw('no such column'), '');
   });
 
-  it('sees a table that a dropped virtual table has left, as a restarted node does', () => {
+  itBefore355('sees a table that a dropped virtual table has left, as a restarted node does', () => {
     const schema = "CREATE VIRTUAL TABLE f USING fts5(a, b UNINDEXED, content='', contentless_unindexed=1);";
-    expect(() => migrate(schema, 'DROP TABLE f', '')).to.throw('f_content is not declared');
+    expect(() => migrate(schema, 'DROP TABLE f', '', OLDER_BINDING)).to.throw('f_content is not declared');
     const drops = 'DROP TABLE f; DROP TABLE f_content';
-    migrate(schema, drops, schema + drops);
+    migrate(schema, drops, schema + drops, OLDER_BINDING);
   });
 
   it('keeps the buffered terms of FTS5 when it drops another virtual table', () => {

@@ -68,6 +68,7 @@ export class Connection {
   onRun: ((sql: string, values: readonly SqlValue[]) => void) | undefined;
   readonly #native: NativeDatabase;
   readonly #statements = new Map<string, NativeStatement>();
+  #isDefensive = true;
 
   /** @param access `load` may also write the tables in which a virtual table keeps its data. */
   constructor(module: string, file: string, access: 'read' | 'write' | 'load' = 'write') {
@@ -77,18 +78,34 @@ export class Connection {
         ? new loaded(file, { readonly: access === 'read', timeout: BUSY_TIMEOUT })
         : new loaded.DatabaseSync(file, {
             readOnly: access === 'read',
-            defensive: access !== 'load',
+            defensive: true,
             timeout: BUSY_TIMEOUT,
           });
-    if (access === 'load') this.#native.unsafeMode?.(true);
+    if (access === 'load') this.#setDefensive(false);
+  }
+
+  #setDefensive(isOn: boolean): void {
+    this.#isDefensive = isOn;
+    this.#native.unsafeMode?.(!isOn);
+    this.#native.enableDefensive?.(isOn);
+  }
+
+  /** Runs checked statements outside of SQLite's defensive mode, in which 3.55 refuses an index on a shadow table. */
+  withoutDefense(run: () => void): void {
+    if (!this.#isDefensive) return run();
+    this.#setDefensive(false);
+    try {
+      run();
+    } finally {
+      this.#setDefensive(true);
+    }
   }
 
   /** Changes the access from `load` to `write`. */
   endLoad(): void {
     // Virtual tables have cached their empty shadow tables.
     this.exec('PRAGMA writable_schema = RESET');
-    this.#native.unsafeMode?.(false);
-    this.#native.enableDefensive?.(true);
+    this.#setDefensive(true);
   }
 
   get inTransaction(): boolean {

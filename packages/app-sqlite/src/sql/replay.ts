@@ -61,6 +61,7 @@ export function replayMigrations(
     if (/^(create|alter)\b/i.test(sql)) functions.addSchema(sql);
     // Some pragmas take effect when they are prepared.
     if (/^pragma\b/i.test(sql)) connection.exec(sql);
+    else if (/^create\b/i.test(sql)) connection.withoutDefense(() => replay.run(step, steps));
     else replay.run(step, steps);
   }
 }

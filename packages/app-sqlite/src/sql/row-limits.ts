@@ -59,7 +59,7 @@ export function indexLargeRows(connection: Connection): void {
   const present = "SELECT name, sql FROM sqlite_schema WHERE name GLOB '_lol_large_*'";
   for (const [name, sql] of connection.all<[string, string]>(present))
     if (!missing.delete(sql)) connection.exec(`DROP INDEX IF EXISTS ${name}`);
-  for (const sql of missing) connection.exec(sql);
+  for (const sql of missing) connection.withoutDefense(() => connection.exec(sql));
 }
 
 export function selectLargeRow(table: TableInfo): string {

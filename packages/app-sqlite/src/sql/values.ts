@@ -10,7 +10,7 @@ function invalid(message: string): AppError {
 
 /** Bindings differ in the type that they give to a whole number, and in the values that they refuse. */
 function toSql(value: unknown, name: string | number): SqlValue {
-  // node:sqlite of Node 22 reads a text only up to its first NUL.
+  // SQLite's functions of text, and some bindings, end a text at its first NUL.
   if (typeof value === 'string' && value.includes('\0'))
     throw invalid(`the SQL parameter ${name} contains the character NUL: remove it, or pass a Uint8Array`);
   // Bindings store different bytes for a lone surrogate.
