@@ -67,6 +67,8 @@ export class Progress {
   lacksSpace = false;
   /** @internal The peer's applied index, as last reported. Stays 0 if its build does not report it. */
   appliedIndex = 0;
+  /** @internal When the peer last reported a new applied index, or had applied all that it could. */
+  appliedAt = -Infinity;
   /** The peer's last reported `electionTimeoutMin`. Stays `undefined` if its build does not report it. */
   electionTimeoutMin: number | undefined;
   /** The commit index last sent to the peer. */

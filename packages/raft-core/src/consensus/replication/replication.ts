@@ -283,6 +283,7 @@ function onRejected(
 
 /**
  * Also recovers from lost messages: a follower that responds to heartbeats but not to earlier appends is probed again.
+ * So is one that applies nothing: a replica that has restarted on an open connection commits only after an append.
  * Returns whether a newer round was acknowledged.
  */
 export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId, m: HeartbeatReply): boolean {
@@ -296,6 +297,8 @@ export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId,
     p.ackedRoundBegan = l.roundTimes.of(m.round);
     p.hasState = m.lacksState !== true;
     p.lacksSpace = m.lacksSpace === true;
+    const { appliedIndex = Infinity } = m;
+    if (appliedIndex !== p.appliedIndex || appliedIndex >= Math.min(p.matchIndex, s.commitIndex)) p.appliedAt = s.now;
     p.appliedIndex = m.appliedIndex ?? 0;
     p.electionTimeoutMin = m.electionTimeoutMin;
   }
@@ -311,7 +314,7 @@ export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId,
   if (p.state === 'probe') {
     if (!p.probeOut) replicate(s, l, from, p);
     else if (m.round > p.askedRound) sendEmptyProbe(s, l, from, p);
-  } else if (p.oldestSent !== undefined && s.now - Math.max(p.oldestSent, p.askedAt) >= s.options.electionTimeoutMax) {
+  } else if (s.now - Math.max(p.oldestSent ?? p.appliedAt, p.askedAt) >= s.options.electionTimeoutMax) {
     sendEmptyProbe(s, l, from, p);
   }
   return advanced;

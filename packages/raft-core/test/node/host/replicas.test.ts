@@ -37,6 +37,21 @@ describe('a group that returns to a host', () => {
     await cluster.close();
   });
 
+  it('applies its whole log after a stop and a start, although no write follows', async () => {
+    const cluster = await hosts();
+    await cluster.lead('a');
+    await cluster.writeText('last');
+    const { lastIndex } = cluster.x('c').status();
+    await cluster.until(
+      'c has the comparison of that write',
+      () => cluster.x('c').status().commitIndex === lastIndex + 2,
+    );
+    await cluster.end(cluster.host('c').stopGroup(X));
+    await cluster.end(cluster.host('c').startGroup(X, { app: cluster.newApp('c') }));
+    await cluster.until('c has the write', () => cluster.apps.get('c')?.state.at(-1)?.endsWith('last') === true);
+    await cluster.close();
+  });
+
   it('goes on after a removal or a creation that has failed half way', async () => {
     const cluster = await hosts();
     const { storage } = cluster.node('c');

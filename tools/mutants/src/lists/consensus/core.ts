@@ -384,8 +384,8 @@ export const LEADER: readonly Mutant[] = [
     'a-lost-window-is-not-sent-again',
     'F3',
     'replication/replication',
-    's.now - Math.max(p.oldestSent, p.askedAt) >= s.options.electionTimeoutMax',
-    's.now < p.oldestSent',
+    's.now - Math.max(p.oldestSent ?? p.appliedAt, p.askedAt) >= s.options.electionTimeoutMax',
+    's.now < p.askedAt',
   ),
   one(
     'no-in-flight-bound',
