@@ -1,4 +1,4 @@
-import { createTRPCClient, createWSClient, retryLink, wsLink } from '@trpc/client';
+import { createTRPCClient, createWSClient, retryLink, routerType, wsLink } from '@trpc/client';
 import type { Login } from '../src/login.ts';
 import type { api } from '../src/router.ts';
 
@@ -12,4 +12,4 @@ const client = createWSClient({
 });
 // An error without data means that the connection broke. The repeated call has the same input, and so the same key.
 const retry = retryLink<typeof api>({ retry: ({ error }) => error.data?.retry ?? true, retryDelayMs: () => 500 });
-export const trpc = createTRPCClient<typeof api>({ links: [retry, wsLink({ client })] });
+export const trpc = createTRPCClient({ router: routerType<typeof api>(), links: [retry, wsLink({ client })] });

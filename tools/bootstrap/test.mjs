@@ -7,7 +7,7 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
-import { projectFolders, readManifest, root } from './projects.mjs';
+import { projectFolders, root } from './projects.mjs';
 import { TIERS, tierOf } from './runner/files.mjs';
 import { covers, planJobs } from './runner/plan.mjs';
 import { runJobs } from './runner/run.mjs';

@@ -8,7 +8,8 @@ import type { Database } from '../src/index.js';
 import { dump, DumpReader } from '../src/store/dump.js';
 import { Folder } from '../src/store/folder.js';
 import { sqlApp } from './support/app.js';
-import { BINDING, itBefore355, OLDER_BINDING } from './support/binding.js';
+import { BINDING } from './support/binding.js';
+import { itBefore355, OLDER_BINDING } from './support/older-sqlite.js';
 import { failure } from './support/cluster.js';
 import { stored, TestReplica, textOf } from './support/test-replica.js';
 

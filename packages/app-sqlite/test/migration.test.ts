@@ -10,7 +10,8 @@ import { isDiskError } from '../src/sql/errors.js';
 import { schemaDifferences } from '../src/sql/outline.js';
 import { Writer } from '../src/sql/writer.js';
 import { ROWS, sqlApp } from './support/app.js';
-import { BINDING, itBefore355, OLDER_BINDING } from './support/binding.js';
+import { BINDING } from './support/binding.js';
+import { itBefore355, OLDER_BINDING } from './support/older-sqlite.js';
 import { TestReplica } from './support/test-replica.js';
 
 function differences(actual: string, declared: string): string {

@@ -67,8 +67,8 @@ export class SpaceGuard {
 
 /** The bytes that this process may still write to the disk of `path`. */
 export async function freeBytes(path: string): Promise<number> {
-  const stats: StatsFs & { readonly frsize?: number } = await statfs(path);
-  // Blocks are counted in `frsize`, which newer versions of Node report. On virtiofs, `bsize` is 256 times that.
+  const stats: Omit<StatsFs, 'frsize'> & { readonly frsize?: number } = await statfs(path);
+  // Blocks are counted in `frsize`, which other runtimes may lack. On virtiofs, `bsize` is 256 times that.
   return stats.bavail * (stats.frsize ?? stats.bsize);
 }
 

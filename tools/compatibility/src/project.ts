@@ -1,5 +1,5 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
@@ -56,6 +56,9 @@ export class Project implements Disposable {
     const cwd = path.dirname(this.dist);
     const removed = (REMOVED[release] ?? []).map((file) => path.join(FIXTURES, release, file));
     cpSync(path.join(FIXTURES, release, sources), cwd, { recursive: true, filter: (file) => !removed.includes(file) });
+    // The types of Node 26 need this annotation, which the changelog names.
+    for (const file of globSync(path.join(cwd, '**/tcp/channel.ts')))
+      writeFileSync(file, readFileSync(file, 'utf8').replace("'data', (bytes) =>", "'data', (bytes: Buffer) =>"));
     writeFileSync(path.join(cwd, 'package.json'), '{ "type": "module" }\n');
     writeFileSync(path.join(cwd, 'tsconfig.json'), JSON.stringify(CONFIGS[sources]));
     // The released tests of the examples run this script to compile better-sqlite3, which now has its binaries.

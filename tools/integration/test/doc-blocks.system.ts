@@ -182,8 +182,10 @@ function faultOfCommand(
   if (program === 'npm') return faultOfNpm(words, page);
   const [file = ''] = words;
   if (program === 'npx') return faultOfNpx(words);
-  if (program === 'node')
-    return file.startsWith('-') || existsSync(path.join(root, file)) ? undefined : `there is no ${file}`;
+  if (program === 'node') {
+    const isShown = page !== '' && blocksOf(page).some(({ text }) => text.startsWith(`// ${file}\n`));
+    return file.startsWith('-') || isShown || existsSync(path.join(root, file)) ? undefined : `there is no ${file}`;
+  }
   return OTHERS.has(program) || known.has(program) ? undefined : `what is ${program}?`;
 }
 

@@ -4,7 +4,7 @@ import { ProcessCluster, type ProcessNode, until } from '@lolraft/tool-process-k
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { type Kind, KINDS } from './runbooks/kinds.js';
+import { KINDS } from './runbooks/kinds.js';
 import { commandOf, succeeds } from './runbooks/processes.js';
 
 const NAMES = ['kvs', 'lock', 'app', 'app in SQLite'] as const;
@@ -27,7 +27,6 @@ async function allReady(cluster: ProcessCluster): Promise<void> {
 }
 
 async function startCluster(name: (typeof NAMES)[number], ...flags: string[]): Promise<ProcessCluster> {
-  const kind: Kind = KINDS[name];
   const cluster = await new ProcessCluster({ isReady: (node) => responds(node, 'livez') }).add('n1', 'n2', 'n3');
   const command = ({ id, httpPort }: ProcessNode) =>
     commandOf(cluster, name, id, '--http-listen', `127.0.0.1:${httpPort}`, ...flags);

@@ -9,7 +9,7 @@ import { freePorts, LocalCluster, SQLITE_BINDING, until } from '@lolraft/tool-pr
 import { createToken } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { defineApp, start } from 'lolraft';
-import { afterEach, before, describe, it } from 'mocha';
+import { afterEach, describe, it } from 'mocha';
 import { blocksOf } from './support/pages/pages.js';
 import { runShell } from './support/shell.js';
 

@@ -103,7 +103,8 @@ function testClients(serve: () => Promise<Deployment>, ...programs: readonly str
   it("Node's etcd3: a lock, a lease, an election and a watch", async () => {
     const { login } = deployment;
     const etcd = new Etcd3({
-      hosts: kvs.endpoints.map((endpoint) => urlOf(deployment, endpoint)),
+      // With TLS, grpc-js would send an IP address as the server's name, which Node refuses.
+      hosts: kvs.endpoints.map((endpoint) => urlOf(deployment, endpoint).replace('127.0.0.1', 'localhost')),
       ...(login && {
         credentials: { rootCertificate: readFileSync(login.caFile) },
         auth: { username: login.user, password: login.password },

@@ -92,12 +92,12 @@ export class Connection {
 
   /** Runs checked statements outside of SQLite's defensive mode, in which 3.55 refuses an index on a shadow table. */
   withoutDefense(run: () => void): void {
-    if (!this.#isDefensive) return run();
+    const wasDefensive = this.#isDefensive;
     this.#setDefensive(false);
     try {
       run();
     } finally {
-      this.#setDefensive(true);
+      this.#setDefensive(wasDefensive);
     }
   }
 

@@ -3,7 +3,3 @@ import { fileURLToPath } from 'node:url';
 export const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url));
 
 export const BINDING = process.env['LOL_SQLITE'] ?? 'better-sqlite3';
-
-/** For the checks of faults that SQLite itself prevents from 3.55 on. */
-export const OLDER_BINDING = 'node:sqlite';
-export const itBefore355 = Number(process.versions['sqlite']?.split('.')[1]) < 55 ? it : it.skip;

@@ -1,12 +1,13 @@
 // Loads a compiled module once, and exits with 1 if that fails. Argument: its folder.
 import { writeFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import path from 'node:path';
 import { failureText } from '../errors.js';
+import { resolve } from './guard-hooks.js';
 import { guardRequire } from './guard-require.js';
 import { loadModule, SQLITE_MARKER } from './load.js';
 
-register('./guard-hooks.js', import.meta.url);
+registerHooks({ resolve });
 guardRequire();
 
 try {

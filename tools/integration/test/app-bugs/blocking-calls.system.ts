@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { before, describe, it } from 'mocha';
+import { describe, it } from 'mocha';
 import { slowSum } from './statements.js';
 import { failure, startService } from './service.js';
 

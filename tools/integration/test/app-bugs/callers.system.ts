@@ -5,7 +5,7 @@ import type { RaftClient } from '@lolraft/raft-client';
 import { LocalCluster, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { defineApp, start } from 'lolraft';
-import { before, describe, it } from 'mocha';
+import { describe, it } from 'mocha';
 
 const app = defineApp({
   name: 'shop',

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { before, describe, it } from 'mocha';
+import { describe, it } from 'mocha';
 import { WebSocket } from 'ws';
 import { failure, startService } from './service.js';
 

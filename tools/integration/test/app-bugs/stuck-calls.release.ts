@@ -1,6 +1,6 @@
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { before, describe, it } from 'mocha';
+import { describe, it } from 'mocha';
 import { failure, startService } from './service.js';
 
 describe('a call that does not return', function () {

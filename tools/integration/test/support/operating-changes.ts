@@ -9,7 +9,7 @@ import { run } from '@lolraft/raftctl';
 import { freePort, LocalCluster, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { type DeclaredApp, defineApp, start, Table } from 'lolraft';
-import { afterEach, before, it } from 'mocha';
+import { afterEach, it } from 'mocha';
 
 export type State = { rows: Table<number, number> } | Database;
 type Notes = ReturnType<typeof notes>;

@@ -1,15 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statfsSync,
-  type StatsFs,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type CheckpointFiles, ClosedError, CorruptionError, RaftError } from '@lolraft/raft-core';
@@ -89,7 +79,7 @@ export class SegmentFolder implements SegmentOwner {
 
   /** The free bytes of the disk that segments may take. @param usesReserve Whether half of the log's reserve counts. */
   spareBytes(usesReserve: boolean): number {
-    const { bavail, bsize, frsize = bsize }: StatsFs & { readonly frsize?: number } = statfsSync(this.path);
+    const { bavail, frsize } = statfsSync(this.path);
     return bavail * frsize - (usesReserve ? 1 : 2) * (this.#options.minFreeBytes ?? MIN_FREE_BYTES);
   }
 

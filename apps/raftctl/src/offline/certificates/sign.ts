@@ -41,7 +41,7 @@ export async function sign(subject: Subject, issuer?: Issuer): Promise<{ cert: s
       ...(authority ? leafExtensions(subject, authority) : []),
     ],
   });
-  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' });
   // A node that trusts only the root needs the intermediate authority too.
   const chain = authority && authority.subject !== authority.issuer ? [certificate, authority] : [certificate];
   return { cert: chain.map((each) => `${each.toString('pem').trimEnd()}\n`).join(''), key };
