@@ -8,6 +8,7 @@ describe('groups of a RaftApp in the simulation', () => {
       'kept group': 5,
       joinGroup: 3,
       leaveGroup: 3,
+      deleteGroup: 1,
       loseDisk: 1,
     });
   }).timeout(300_000);

@@ -62,9 +62,10 @@ export class ReplicaCreator {
   async attempt(id: GroupId, request: Request, signal: AbortSignal): Promise<Attempt> {
     const { host, replicas, attempts, reservations } = this.#deps;
     const { members, restore, surveySignal = signal } = request.type === 'call' ? request : {};
-    if (replicas.find(id) !== undefined || host.removedReplica(id) !== undefined) {
+    const isDeleted = (await reservations.deleted()).has(id);
+    if (isDeleted || replicas.find(id) !== undefined || host.removedReplica(id) !== undefined) {
       if (restore !== undefined) throw usedNameError(id, restore);
-      return replicas.find(id) !== undefined;
+      return !isDeleted && replicas.find(id) !== undefined;
     }
     const release = await this.#takeTurn(signal);
     const main = mainMembership(host);

@@ -11,6 +11,7 @@
  * 5. Before a store creates a group, all nodes durably hold its reservation of the name. While that store is in the
  *    cluster, its own report says whether it has created the group, so a failed attempt leaves the name unused.
  * 6. A node copies the reservations of all others, and its report counts only then. So they outlast each disk.
+ * 7. A deleted group (see `deletions.ts`) gets no replica, even if a leftover one lists the node.
  */
 import type { MemberOption } from '@lolraft/raft-core';
 import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';
@@ -24,10 +25,12 @@ export type Decision =
   | { readonly type: 'used' }
   /** Only stores that have left the cluster can have had the group. */
   | { readonly type: 'gone' }
+  | { readonly type: 'deleted' }
   | { readonly type: 'unused' }
   | { readonly type: 'wait'; readonly reason: string };
 
 export function decide({ reports, incomplete }: Survey, own: Report): Decision {
+  if (isDeleted(reports)) return { type: 'deleted' };
   const membership = newestMembership(reports);
   const member = membership && memberOn(membership, own.node);
   if (membership !== undefined && member !== undefined) {
@@ -42,8 +45,17 @@ export function decide({ reports, incomplete }: Survey, own: Report): Decision {
   return { type: 'unused' };
 }
 
+export function isDeleted(reports: readonly Report[]): boolean {
+  return reports.some((report) => report.isDeleted === true);
+}
+
+/** Whether no report shows that the group has ever existed. */
+export function isUnknown({ reports }: Survey): boolean {
+  return reports.every(({ state }) => state === 'unknown') && !isReservedByAbsent(reports);
+}
+
 /** Whether a store without a report has reserved the name, and so may have created the group. */
-export function isReservedByAbsent(reports: readonly Report[]): boolean {
+function isReservedByAbsent(reports: readonly Report[]): boolean {
   const stores = new Set(reports.map(({ store }) => store));
   return reports.some(({ reservedBy }) => reservedBy.some((store) => !stores.has(store)));
 }

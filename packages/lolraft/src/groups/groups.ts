@@ -16,9 +16,18 @@ import {
   systemClock,
   UnavailableError,
 } from '@lolraft/raft-core';
-import { because, backoff, errorMessage, linkSignal, raceAbort, waitFor } from '@lolraft/raft-core/internal';
+import {
+  because,
+  backoff,
+  errorMessage,
+  linkSignal,
+  raceAbort,
+  waitAtMost,
+  waitFor,
+} from '@lolraft/raft-core/internal';
 import { ReplicaCreator, type Request } from './creator.js';
-import { isReservedByAbsent } from './decide.js';
+import { isDeleted, isUnknown } from './decide.js';
+import { deleteGroup, DeletionWatcher } from './deletions.js';
 import { join, leave, type MoveDeps } from './moves.js';
 import { checkGroupName } from './names.js';
 import { readChangeOptions, readCreateOptions } from './options.js';
@@ -27,7 +36,6 @@ import { ReservationFetcher } from './reservation-fetcher.js';
 import type { Reservations } from './reservations.js';
 import { groupsService } from './service.js';
 import type { ReportDeps } from './report.js';
-import type { Survey } from './survey.js';
 
 /** Default timeouts in milliseconds, as those of a client's calls and of its membership changes. */
 const CREATE_TIMEOUT = 10_000;
@@ -39,6 +47,8 @@ const RETRY_AFTER_ERROR = { min: 200, max: 10_000 };
 const WARNING_DELAY = 5_000;
 /** Milliseconds for which a node ignores the messages of a group that does not list it. */
 const REPORT_INTERVAL = 3_000;
+/** Milliseconds for which the response to a deletion waits for the end of the replica. */
+const END_WAIT = 1_000;
 const BLOCKED = 'the function app, or an earlier call for a group, has not returned';
 
 interface GroupsDeps {
@@ -58,10 +68,6 @@ interface Running {
   readonly creator: ReplicaCreator;
 }
 
-function isUnknown({ reports }: Survey): boolean {
-  return reports.every(({ state }) => state === 'unknown') && !isReservedByAbsent(reports);
-}
-
 /**
  * The operations of a node on its groups beside `main`. It runs one on a group at a time, repeats attempts, and ends
  * all of them when the node closes. Construct it before the host listens, so that it misses no `groupMissing` event.
@@ -72,7 +78,12 @@ export class Groups {
   readonly #clock = systemClock();
   readonly #closing = new AbortController();
   readonly #fetcher: ReservationFetcher;
+  readonly #watcher: DeletionWatcher;
   readonly #reportDeps: ReportDeps;
+  /** The running deletions of replicas, by group. */
+  readonly #ending = new Map<GroupId, Promise<void>>();
+  /** The running joins and leaves. The deletion of their group ends them, because they would wait for its leader. */
+  readonly #moves = new Set<{ readonly id: GroupId; readonly deleted: AbortController }>();
   /** The tail of each group's queue of operations. */
   readonly #queues = new Map<GroupId, Promise<unknown>>();
   /** The groups of the option whose first attempt has not ended. Clients wait for them. */
@@ -86,6 +97,7 @@ export class Groups {
     const { host, named } = deps;
     this.#deps = deps;
     this.#fetcher = new ReservationFetcher({ ...deps, signal: this.#closing.signal });
+    this.#watcher = new DeletionWatcher({ ...deps, sweep: () => this.#sweep(), signal: this.#closing.signal });
     this.#reportDeps = { ...deps, fetcher: this.#fetcher, attempts: new Map() };
     this.#starting = new Set(named.map(groupId));
     setMaxListeners(0, this.#closing.signal);
@@ -98,7 +110,7 @@ export class Groups {
       if (this.#running !== undefined) void this.#createInBackground(group, 'message');
     });
     this.service = {
-      ...groupsService(this.#reportDeps),
+      ...groupsService(this.#reportDeps, (id) => waitAtMost(this.#clock, this.#end(id), END_WAIT)),
       isStarting: () => this.#running === undefined || this.#starting.size > 0 || deps.replicas.isStarting,
     };
   }
@@ -141,6 +153,7 @@ export class Groups {
     });
     this.#fetcher.begin(client);
     this.#running = { client, creator };
+    this.#watcher.begin(client);
     for (const id of this.#starting) void this.#createInBackground(id, 'option');
     for (const id of this.#reported) void this.#createInBackground(id, 'message');
   }
@@ -153,7 +166,7 @@ export class Groups {
   /** Call it after the host has closed. */
   async close(): Promise<void> {
     this.abort();
-    await Promise.all([...this.#queues.values(), this.#fetcher.ended()]);
+    await Promise.all([...this.#queues.values(), this.#fetcher.ended(), this.#watcher.ended()]);
     await this.#deps.replicas.close();
   }
 
@@ -221,6 +234,78 @@ export class Groups {
     );
   }
 
+  async delete(name: string, input: unknown): Promise<void> {
+    const id = checkGroupName(name);
+    const { timeout = this.#deps.timeout ?? CREATE_TIMEOUT, signal: callerSignal } = readChangeOptions(
+      'deleteGroup',
+      input,
+      this.#warn,
+    );
+    const deadline = this.#clock.now() + timeout;
+    await this.#untilClosed(callerSignal, async (signal) => {
+      const { client, creator } = this.#requireRunning();
+      let mayBeMarked = false;
+      for (let failures = 1; ; failures++) {
+        if (signal.aborted) throw new AbortedError(mayBeMarked ? 'unknown' : 'not_applied', signal.reason);
+        try {
+          return await deleteGroup({ ...this.#deps, client, signal }, id, await creator.survey(id, signal));
+        } catch (error) {
+          if (!(error instanceof UnavailableError)) throw error;
+          mayBeMarked ||= (await this.#deps.reservations.deleted()).has(id) || error.outcome === 'unknown';
+          if (this.#clock.now() >= deadline && !signal.aborted)
+            throw mayBeMarked
+              ? new UnavailableError(
+                  `the deletion of group ${id} may have begun: repeat it. ${error.message}`,
+                  'unknown',
+                )
+              : error;
+        }
+        await waitFor(this.#clock, backoff(RETRY, failures, Math.random), signal);
+      }
+    });
+  }
+
+  /** The names that this node knows to be taken, without `main`. Each is in one of the lists. */
+  async names(): Promise<{ readonly used: GroupId[]; readonly deleted: GroupId[] }> {
+    const { host, reservations } = this.#deps;
+    const known = new Set([...(await reservations.names()), ...host.listGroups().map(({ id }) => id)]);
+    const deleted = await reservations.deleted();
+    const used = [...known].filter((id) => id !== DEFAULT_GROUP && !deleted.has(id));
+    return { used: used.sort(), deleted: [...deleted].sort() };
+  }
+
+  /** Begins to delete each marked replica, also one that a running operation may yet create. */
+  async #sweep(): Promise<void> {
+    const { host, reservations } = this.#deps;
+    const present = new Set([...host.listGroups().map(({ id }) => id), ...this.#queues.keys()]);
+    present.delete(DEFAULT_GROUP);
+    if (present.size === 0) return;
+    for (const id of present.intersection(await reservations.deleted())) void this.#end(id);
+  }
+
+  /** Deletes the replica of a marked group. It logs a failure, and the next sweep tries again. */
+  #end(id: GroupId): Promise<void> {
+    const { replicas, log } = this.#deps;
+    const { signal } = this.#closing;
+    for (const move of this.#moves) if (move.id === id) move.deleted.abort();
+    // `begin` starts a sweep.
+    if (this.#running === undefined) return Promise.resolve();
+    const remove = async (): Promise<void> => {
+      const isStored = replicas.find(id) !== undefined;
+      await replicas.remove(id);
+      if (isStored) log.info({ group: id }, 'the group is deleted');
+    };
+    const ending =
+      this.#ending.get(id) ??
+      this.#enqueue(id, signal, remove)
+        .catch((err: unknown) => {
+          if (!signal.aborted) log.error({ group: id, err }, 'the replica is not deleted yet. The node keeps trying');
+        })
+        .finally(() => this.#ending.delete(id));
+    this.#ending.set(id, ending);
+    return ending;
+  }
+
   async #move(
     what: string,
     move: (deps: MoveDeps, id: GroupId) => Promise<void>,
@@ -230,21 +315,30 @@ export class Groups {
     const id = checkGroupName(name);
     const { timeout = MOVE_TIMEOUT, signal: callerSignal } = readChangeOptions(what, input, this.#warn);
     const deadline = this.#clock.now() + timeout;
-    await this.#untilClosed(callerSignal, (signal) => {
+    const running = { id, deleted: new AbortController() };
+    const call = (signal: AbortSignal): Promise<void> => {
+      setMaxListeners(0, signal);
       const remaining = () => ({ signal, timeout: deadline - this.#clock.now() });
       const operation = async ({ client, creator }: Running, ended: AbortSignal): Promise<void> => {
+        if ((await this.#deps.reservations.deleted()).has(id)) throw new GroupNotFoundError(id);
         // The client would search for a leader until the timeout, if one of its addresses is out of date.
         if (this.#deps.replicas.find(id) === undefined) {
           const { reports, incomplete } = await creator.survey(id, signal);
-          if (incomplete === undefined && reports.every(({ state }) => state !== 'stored'))
+          if (isDeleted(reports) || (incomplete === undefined && reports.every(({ state }) => state !== 'stored')))
             throw new GroupNotFoundError(id);
         }
         await move({ ...this.#deps, client: client.group(id), remaining, ended }, id);
       };
-      return this.#within(timeout, id, signal, (ended) =>
-        this.#enqueue(id, ended, (running) => operation(running, ended)),
-      );
-    });
+      return this.#within(timeout, id, signal, (ended) => this.#enqueue(id, ended, (parts) => operation(parts, ended)));
+    };
+    this.#moves.add(running);
+    try {
+      await this.#untilClosed(callerSignal, (signal) => call(AbortSignal.any([signal, running.deleted.signal])));
+    } catch (error) {
+      throw running.deleted.signal.aborted ? new GroupNotFoundError(id) : error;
+    } finally {
+      this.#moves.delete(running);
+    }
   }
 
   /** Ends the waits that have no timeout of their own: for the queue, and for the function `app`. */
@@ -316,15 +410,18 @@ export class Groups {
     const before = this.#queues.get(id) ?? Promise.resolve();
     const done = raceAbort(before, signal).then(() => {
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
-      if (this.#running === undefined)
-        throw because('STARTING', new UnavailableError('the node is starting', 'not_applied'));
-      return operation(this.#running);
+      return operation(this.#requireRunning());
     });
     const tail: Promise<unknown> = Promise.allSettled([before, done]).then(
       () => this.#queues.get(id) === tail && this.#queues.delete(id),
     );
     this.#queues.set(id, tail);
     return done;
+  }
+
+  #requireRunning(): Running {
+    if (this.#running !== undefined) return this.#running;
+    throw because('STARTING', new UnavailableError('the node is starting', 'not_applied'));
   }
 
   /** Runs a call with a signal that also fires when the node closes. */

@@ -78,7 +78,7 @@ export async function leave({ host, replicas, client, remaining }: MoveDeps, id:
   if (member !== undefined) {
     if (membership.members.every((each) => each === member || each.role === 'learner'))
       throw new InvalidArgumentError(
-        `${host.id} is the only voter of group ${id}: call joinGroup on another node first, or end it by removeGroup`,
+        `${host.id} is the only voter of group ${id}: call joinGroup on another node first, or end it by deleteGroup`,
       );
     await client.changeMembership([{ type: 'remove', id: member.id }], remaining());
   } else if (!membership.committed || membership.index < (host.groups.get(id)?.status().membership.index ?? 0))

@@ -16,6 +16,8 @@ export interface Report {
   readonly attempt?: string | undefined;
   /** The stores that have reserved the name. */
   readonly reservedBy: readonly string[];
+  /** Whether the node has the mark of deletion. Absent if its build has no such marks. */
+  readonly isDeleted?: boolean | undefined;
   /** A node whose reservations this one has yet to copy. */
   readonly lacksNamesOf?: string | undefined;
 }
@@ -35,6 +37,7 @@ export interface ReportDeps {
 export async function reportOf({ host, reservations, fetcher, attempts }: ReportDeps, id: GroupId): Promise<Report> {
   const lacksNamesOf = fetcher.missing;
   const reservedBy = await reservations.storesOf(id);
+  const isDeleted = (await reservations.deleted()).has(id);
   const isRemoved = host.removedReplica(id) !== undefined;
   const isStored = host.listGroups().some((group) => group.id === id);
   const membership = host.groups.get(id)?.status().membership;
@@ -46,6 +49,7 @@ export async function reportOf({ host, reservations, fetcher, attempts }: Report
     membership: membership && { index: membership.index, members: membership.members },
     attempt: attempts.get(id),
     reservedBy,
+    isDeleted,
     lacksNamesOf,
   };
 }

@@ -2,7 +2,7 @@ import type { Log } from '@lolraft/node';
 import type { RaftClient } from '@lolraft/raft-client';
 import { DEFAULT_GROUP, type RaftHost, systemClock } from '@lolraft/raft-core';
 import { backoff, errorMessage, waitFor } from '@lolraft/raft-core/internal';
-import type { Reservations } from './reservations.js';
+import { isDeletionMark, type Reservations } from './reservations.js';
 import { fetchReservations } from './service.js';
 
 /** Milliseconds between two requests to a node that does not respond. */
@@ -15,6 +15,21 @@ interface FetcherDeps {
   readonly reservations: Reservations;
   readonly log: Log;
   readonly signal: AbortSignal;
+}
+
+export interface BoundNode {
+  readonly id: string;
+  readonly address: string;
+  readonly store: string;
+}
+
+/** There are none until `main` binds this store, because older configurations list nodes that have left. */
+export function otherStores(host: RaftHost): BoundNode[] {
+  const members = host.groups.get(DEFAULT_GROUP)?.status().membership.members ?? [];
+  if (!members.some(({ store }) => store === host.storeId)) return [];
+  return members.flatMap(({ id, address, store }) =>
+    store === undefined || store === host.storeId ? [] : { id, address, store },
+  );
 }
 
 /**
@@ -56,14 +71,8 @@ export class ReservationFetcher {
     await Promise.all(this.#running.values());
   }
 
-  /** There are none until `main` binds this store, because older configurations list nodes that have left. */
-  #sources(): { readonly id: string; readonly address: string; readonly store: string }[] {
-    const { host } = this.#deps;
-    const members = host.groups.get(DEFAULT_GROUP)?.status().membership.members ?? [];
-    if (!members.some(({ store }) => store === host.storeId)) return [];
-    return members.flatMap(({ id, address, store }) =>
-      store === undefined || store === host.storeId || this.#fetched.has(store) ? [] : { id, address, store },
-    );
+  #sources(): BoundNode[] {
+    return otherStores(this.#deps.host).filter(({ store }) => !this.#fetched.has(store));
   }
 
   async #fetchFrom(client: Pick<RaftClient, 'call'>, store: string): Promise<void> {
@@ -72,7 +81,9 @@ export class ReservationFetcher {
       const source = this.#sources().find((each) => each.store === store);
       if (source === undefined) return;
       try {
-        await reservations.add(await fetchReservations(client, source.address, signal));
+        const all = await fetchReservations(client, source.address, signal);
+        // `DeletionWatcher` copies the marks, because it checks which store responds.
+        await reservations.add(all.filter((each) => !isDeletionMark(each)));
         this.#fetched.add(store);
       } catch (err) {
         if (failures === FAILURES_BEFORE_WARNING)

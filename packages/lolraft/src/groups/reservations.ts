@@ -23,6 +23,20 @@ export function reservationOf(id: GroupId, store: string): Reservation {
   return `${escapeName(id)}.${store}`;
 }
 
+/**
+ * Stands for the store in a mark of deletion: see `deletions.ts`. To 0.4.0, a mark is thus the reservation of a store
+ * that has left. It keeps the name used, and copies the mark, which takes effect after its upgrade.
+ */
+const DELETED = storeId('de1e7ed'.padEnd(32, '0'));
+
+export function deletionMarkOf(id: GroupId): Reservation {
+  return reservationOf(id, DELETED);
+}
+
+export function isDeletionMark(reservation: Reservation): boolean {
+  return parseReservation(reservation).store === DELETED;
+}
+
 /** @throws {InvalidArgumentError} */
 export function parseReservation(reservation: Reservation): { readonly id: GroupId; readonly store: StoreId } {
   const [, name, store] = RESERVATION.exec(reservation) ?? [];
@@ -39,6 +53,7 @@ export class Reservations {
   readonly #isNewStore: boolean;
   readonly #all: Reservation[] = [];
   readonly #stores = new Map<GroupId, StoreId[]>();
+  readonly #deleted = new Set<GroupId>();
   #loaded: Promise<void> | undefined;
 
   /** @param isNewStore The folder can outlast a storage of the user's own, and is then that of another cluster. */
@@ -50,6 +65,18 @@ export class Reservations {
   async storesOf(id: GroupId): Promise<readonly string[]> {
     await this.#load();
     return [...(this.#stores.get(id) ?? [])];
+  }
+
+  /** The groups that have a mark of deletion. The set grows as marks are added. */
+  async deleted(): Promise<ReadonlySet<GroupId>> {
+    await this.#load();
+    return this.#deleted;
+  }
+
+  /** All names with a reservation or a mark. A creation that has failed also leaves a reservation. */
+  async names(): Promise<GroupId[]> {
+    await this.#load();
+    return [...this.#stores.keys()];
   }
 
   /** In sorted order, so that a restart between two pages skips none. */
@@ -85,6 +112,7 @@ export class Reservations {
     const { id, store } = parseReservation(reservation);
     this.#stores.set(id, [...(this.#stores.get(id) ?? []), store]);
     this.#all.push(reservation);
+    if (store === DELETED) this.#deleted.add(id);
   }
 
   #load(): Promise<void> {

@@ -1,14 +1,17 @@
-// The calls by which the nodes of a cluster learn from each other which names of groups are used.
+// The calls by which the nodes of a cluster learn from each other which names of groups are used, or deleted.
 import type { RaftClient } from '@lolraft/raft-client';
 import { GROUPS_SERVICE } from '@lolraft/raft-client/internal';
 import { type GroupId, groupId, type MountedService, UnavailableError } from '@lolraft/raft-core';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
-import { parseReservation, type Reservation } from './reservations.js';
+import { checkGroupName } from './names.js';
+import { deletionMarkOf, isDeletionMark, parseReservation, type Reservation, reservationOf } from './reservations.js';
 import { mainMembership, type Report, type ReportDeps, reportOf } from './report.js';
 
 const { name: SERVICE, method: REPORT } = GROUPS_SERVICE;
 const RESERVE = 'Reserve';
 const LIST = 'ListReservations';
+const DELETE = 'Delete';
+const COUNT_DELETIONS = 'CountDeletions';
 /** Above the length of each valid request, so that a longer one is refused without being quoted in full. */
 const MAX_REQUEST_BYTES = 160;
 /** Reservations in one response. */
@@ -16,9 +19,20 @@ const PAGE_SIZE = 1_000;
 
 type Client = Pick<RaftClient, 'call'>;
 
-export function groupsService(deps: ReportDeps): MountedService {
+/** A node, with the store that the caller expects there. */
+interface Target {
+  readonly address: string;
+  readonly store: string;
+}
+
+/** @param end Deletes the replica of a group that is marked. It resolves in time for the response. */
+export function groupsService(deps: ReportDeps, end: (id: GroupId) => Promise<void>): MountedService {
   const { host, reservations } = deps;
-  const method = (role: 'read' | 'write', respond: (request: string) => Promise<unknown>) =>
+  const requireOwn = (store: string): void => {
+    if (store !== host.storeId)
+      throw new UnavailableError(`${host.id} has another store than the caller expects`, 'not_applied');
+  };
+  const method = (role: 'read' | 'write' | 'admin', respond: (request: string) => Promise<unknown>) =>
     ({
       kind: 'unary',
       role,
@@ -32,12 +46,23 @@ export function groupsService(deps: ReportDeps): MountedService {
     [RESERVE]: method('write', async (reservation) => {
       const { id, store } = parseReservation(reservation);
       // The reservation of an unknown store would use the name up.
-      if (!mainMembership(host).members.some((member) => member.store === store))
+      if (isDeletionMark(reservation) || !mainMembership(host).members.some((member) => member.store === store))
         throw new UnavailableError(`${host.id} knows no node with the store ${store}`, 'not_applied');
       await reservations.add([reservation]);
       return await reportOf(deps, id);
     }),
     [LIST]: method('read', (last) => reservations.listAfter(last, PAGE_SIZE)),
+    [DELETE]: method('admin', async (request) => {
+      const { id, store } = parseReservation(request);
+      requireOwn(store);
+      await reservations.add([deletionMarkOf(checkGroupName(id))]);
+      await end(id);
+      return null;
+    }),
+    [COUNT_DELETIONS]: method('read', async (store) => {
+      requireOwn(store);
+      return (await reservations.deleted()).size;
+    }),
   };
   return { name: SERVICE, methods };
 }
@@ -60,6 +85,16 @@ export async function fetchReservations(client: Client, address: string, signal:
     all.push(...page);
     if (page.length < PAGE_SIZE) return all;
   }
+}
+
+/** Resolves once the node has stored the mark. @throws {RaftError} */
+export async function requestDeletion(client: Client, node: Target, id: GroupId, signal: AbortSignal): Promise<void> {
+  await call<null>(client, node.address, DELETE, reservationOf(id, node.store), signal);
+}
+
+/** The number of marks that a node has. @throws {RaftError} */
+export function countDeletions(client: Client, node: Target, signal: AbortSignal): Promise<number> {
+  return call<number>(client, node.address, COUNT_DELETIONS, node.store, signal);
 }
 
 async function call<T>(client: Client, node: string, method: string, request: string, signal: AbortSignal): Promise<T> {

@@ -89,8 +89,19 @@ export class RaftAppNode<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends R
   }
 
   /**
-   * Deletes this node's replica, and changes no membership. To end a group, call it on each member. Its name cannot
-   * be used again in this cluster.
+   * Ends a group, and deletes its data on all nodes. Call it on any node. It resolves once a majority of the nodes has
+   * recorded that; a node that is down, or runs an older release, follows when it is back, or upgraded. The name stays
+   * used. It is safe to repeat, and needs the role `admin`.
+   * @throws {GroupNotFoundError} if the group has never existed.
+   * @throws {UnavailableError} without a majority. With the outcome `unknown`, the deletion may still spread.
+   */
+  async deleteGroup(id: string, options?: GroupChangeOptions): Promise<void> {
+    await this.#requireGroups().delete(id, options);
+  }
+
+  /**
+   * Deletes only this node's replica, and changes no membership. `deleteGroup` ends a group on all nodes. The name
+   * cannot be used again in this cluster.
    * @throws {GroupNotFoundError} if no node that responds knows the group.
    */
   async removeGroup(id: string): Promise<void> {

@@ -1,5 +1,5 @@
-// Nodes create, join, leave and remove groups of the same names, while they lose their disks and are replaced.
-// It checks the rules of `packages/lolraft/src/groups/decide.ts`.
+// Nodes create, join, leave, remove and delete groups of the same names, while they lose their disks and are replaced.
+// It checks the rules of `decide.ts` and `deletions.ts` in `packages/lolraft/src/groups`.
 import { json } from 'node:stream/consumers';
 import { DEFAULT_GROUP, groupId, type MembershipStatus, type TypedApp } from '@lolraft/raft-core';
 import { jsonCodec, type RaftAppNode, start, typedApp } from 'lolraft';
@@ -48,6 +48,8 @@ class Run {
   readonly histories = new Map<string, Map<number, number>>();
   /** The groups that need not serve at the end, because they were removed or may have lost their majority. */
   readonly ended = new Set<string>();
+  /** The groups whose deletion has succeeded. */
+  readonly deleted = new Set<string>();
   #writes = 0;
 
   constructor(world: World) {
@@ -175,12 +177,18 @@ async function useGroup(run: Run, name: string): Promise<void> {
   const { random } = run.world;
   const id = random.pick(run.ids);
   const others = random.shuffled(run.ids.filter((each) => each !== id));
-  const action = random.chance(0.02) ? 'remove' : random.pick(['create', 'create', 'write', 'write', 'join', 'leave']);
+  const action = random.chance(0.04)
+    ? random.pick(['remove', 'delete'])
+    : random.pick(['create', 'create', 'write', 'write', 'join', 'leave']);
   if (action === 'create') await run.create(id, name, [id, ...others.slice(0, random.pick([0, 0, 1, 2, 2, 3]))]);
   else if (action === 'write') await run.write(id, name);
   else if (action === 'join') await run.call(id, 'joinGroup', name, (node) => node.joinGroup(name, CALL));
   else if (action === 'leave') await run.call(id, 'leaveGroup', name, (node) => node.leaveGroup(name, CALL));
-  else {
+  else if (action === 'delete') {
+    run.ended.add(name);
+    const isDone = await run.call(id, 'deleteGroup', name, (node) => node.deleteGroup(name, CALL).then(() => true));
+    if (isDone === true) run.deleted.add(name);
+  } else {
     run.ended.add(name);
     await Promise.all(run.ids.map((each) => run.call(each, 'removeGroup', name, (node) => node.removeGroup(name))));
   }
@@ -238,5 +246,9 @@ export async function simulateGroups(world: World): Promise<void> {
   await Promise.all([faults(), ...Array.from({ length: USERS }, user)]);
   run.noteLostMajorities();
   await world.until('a new name is created', () => run.create(random.pick(run.ids), 'new', run.ids));
+  for (const name of run.deleted)
+    await world.until(`no node has ${name}`, () =>
+      run.cluster.running.every(({ host }) => host.listGroups().every(({ id }) => id !== name)),
+    );
   await Promise.all([...run.histories].map(([name, history]) => checkGroup(run, name, history)));
 }

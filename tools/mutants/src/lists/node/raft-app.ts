@@ -63,6 +63,13 @@ export const RAFT_APP: readonly Mutant[] = [
     'await fetchReservations(client, source.address, signal)',
     '(await fetchReservations(client, source.address, signal)).slice(0, 0)',
   ),
+  lolraft(
+    'a-returning-node-keeps-a-deleted-group',
+    'a deletion ends a group on all nodes',
+    'groups/deletions',
+    '.filter(isDeletionMark)',
+    '.filter(isDeletionMark).slice(0, 0)',
+  ),
   lolraft('start-reserves-a-name-only-on-its-own-node', ONCE, 'groups/creator', 'ask(reservation);', 'ask();'),
   lolraft(
     'start-ignores-the-reservation-of-a-node-that-has-left',
