@@ -6,6 +6,7 @@ export { connectionProblems, unreachedPeers } from './diagnosis/connections.js';
 export { hasUnfitBuild, lastMigrationText, readinessText } from './diagnosis/deploy.js';
 export { diagnose, type Diagnosis } from './diagnosis/diagnose.js';
 export { combineGroups, GROUPS_SERVICE, groupStatesText, surveyGroups } from './diagnosis/groups.js';
+export { withLeftovers } from './diagnosis/leftovers.js';
 export { compareNames, groupsText } from './diagnosis/names.js';
 export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from './diagnosis/members.js';
 export * from './diagnosis/phase.js';
@@ -45,6 +46,7 @@ export {
   type Quorum,
   type StopObstacle,
   stopObstacle,
+  spareVoters,
 } from './diagnosis/quorum.js';
 export { isRemoteFailure } from './calls/remote-failure.js';
 export * from './recovery/admin-methods.js';

@@ -4,9 +4,12 @@ import {
   diagnose,
   failsStatus,
   type GroupRow,
+  GROUPS_SERVICE,
   type Survey,
   surveyGroups,
+  withLeftovers,
 } from '@lolraft/raft-client/internal';
+import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 import type { OnlineCall } from '../command.js';
 import { findGroups, respondingEndpoints } from './find-groups.js';
 import type { Status } from './service-status.js';
@@ -43,9 +46,11 @@ export async function withOtherGroups(call: OnlineCall, ofDefault: Status): Prom
   const others = (await surveyEach(call, running)).filter(
     (each) => each.best !== undefined || respondingEndpoints(each).length < each.answers.length,
   );
-  const combined = combineGroups(
+  const { name, method } = GROUPS_SERVICE;
+  const diagnoses = await withLeftovers(
     [found.nodes, ...others].map(({ answers }) => diagnose(answers)),
-    stopped.keys(),
+    (node, request) => call.client.call(name, method, request, { node, timeout: SURVEY_TIMEOUT_MS, idempotent: true }),
   );
+  const combined = combineGroups(diagnoses, stopped.keys());
   return { ...found, ...combined, stopped, isHealthy: !combined.problems.some(failsStatus) };
 }

@@ -7,15 +7,19 @@ import {
   type NodeStatus,
   ProtocolError,
   type RaftHost,
+  type ServiceRequest,
+  type ServiceResponse,
   UnavailableError,
 } from '@lolraft/raft-core';
 import {
   byHand,
   compareNames,
   diagnose,
+  GROUPS_SERVICE,
   type StatusSource,
   surveyGroups,
   unknownOf,
+  withLeftovers,
 } from '@lolraft/raft-client/internal';
 import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
 import { groupReport, groupsReport } from './group-report.js';
@@ -57,10 +61,8 @@ export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusS
     const [first] = found;
     if (first === undefined) return { problems: [NO_GROUP], summary: [], members: [] };
     if (found.length + stopped.length === 1) return groupReport(first.own, first.survey);
-    return groupsReport(
-      found.map(({ own, survey }) => diagnose(survey.answers, own)),
-      stopped,
-    );
+    const diagnoses = found.map(({ own, survey }) => diagnose(survey.answers, own));
+    return groupsReport(await withLeftovers(diagnoses, (...request) => peers.report(...request)), stopped);
   };
 }
 
@@ -80,18 +82,27 @@ class PeerConnections implements Disposable {
 
   /** @param timeout Milliseconds, including the time to connect. @throws {RaftError} */
   async status(address: string, group: GroupId, timeout: number): Promise<NodeStatus> {
+    const response = await this.#call(address, { type: 'status', group }, timeout);
+    if (response.type !== 'status') throw new ProtocolError(`${address} has not responded with its status`);
+    return response.status;
+  }
+
+  /** What a node knows of a group. @throws {RaftError} */
+  async report(address: string, payload: Uint8Array): Promise<Uint8Array> {
+    const { name: service, method } = GROUPS_SERVICE;
+    const response = await this.#call(address, { type: 'invoke', service, method, payload }, CONNECT_TIME);
+    if (response.type !== 'invoke') throw new ProtocolError(`${address} has not responded with its report`);
+    return response.value;
+  }
+
+  async #call(address: string, request: ServiceRequest, timeout: number): Promise<ServiceResponse> {
     const { transport, credential } = this.#caller;
     const connecting = this.#connections.get(address) ?? transport.connect(address, { signal: this.#end.signal });
     this.#connections.set(address, connecting);
     const signal = AbortSignal.timeout(timeout);
     try {
       const connection = await raceAbort(connecting, signal);
-      const response = await connection.call(
-        { type: 'status', group },
-        { signal, ...(credential !== undefined && { credential }) },
-      );
-      if (response.type !== 'status') throw new ProtocolError(`${address} has not responded with its status`);
-      return response.status;
+      return await connection.call(request, { signal, ...(credential !== undefined && { credential }) });
     } catch (error) {
       if (!signal.aborted) throw error;
       throw new UnavailableError(`${address} has not responded within ${timeout} ms`, 'not_applied', error);

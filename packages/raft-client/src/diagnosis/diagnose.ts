@@ -32,6 +32,8 @@ export interface Diagnosis extends Findings {
   readonly members: readonly Member[];
   /** Only a leader that runs, and has a majority. */
   readonly leader: string | undefined;
+  /** Whether only leftover replicas run: see `withLeftovers`. */
+  readonly hasEnded?: boolean;
 }
 
 const NO_LEADER = errorOf('noLeader', 'no leader is known', byHand(`an election takes seconds; ${CONNECTION_ADVICE}`));

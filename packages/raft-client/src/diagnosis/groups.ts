@@ -17,8 +17,15 @@ import { type GatedFix, hasBegun, versionProblems } from './versions.js';
 export const GROUPS_SERVICE = { name: 'lol.groups.v1.Groups', method: 'Report' } as const;
 
 /** Groups that are surveyed at a time, so that other calls of a node do not wait behind thousands of requests. */
-const CONCURRENT_SURVEYS = 16;
-const WORST_FIRST: readonly GroupRow['state'][] = ['unavailable', 'stopped', 'degraded', 'unknown', 'healthy'];
+export const CONCURRENT_SURVEYS = 16;
+const WORST_FIRST: readonly GroupRow['state'][] = [
+  'unavailable',
+  'stopped',
+  'degraded',
+  'unknown',
+  'leftover',
+  'healthy',
+];
 
 type StatusRequest = (group: string, address: string, timeout: number) => Promise<NodeStatus>;
 
@@ -113,7 +120,8 @@ function rowOf(diagnosis: Diagnosis): GroupRow[] {
   return [{ group: best.group, state, leader, members: members.map(({ id, address }) => ({ id, address })) }];
 }
 
-function stateOfGroup({ leader, problems, quorums }: Diagnosis): GroupRow['state'] {
+function stateOfGroup({ leader, problems, quorums, hasEnded }: Diagnosis): GroupRow['state'] {
+  if (hasEnded === true) return 'leftover';
   if (leader === undefined) return 'unavailable';
   if (problems.some(({ severity, groups }) => severity === 'error' && groups !== undefined)) return 'degraded';
   if (problems.some(({ severity }) => severity === 'unknown')) return 'unknown';

@@ -8,7 +8,7 @@ type ClusterKind =
   | 'notConnected'
   | 'fewVoters'
   | 'clusterVersion';
-type NodeKind = 'down' | 'waiting' | 'handshake' | 'statusRefused' | 'notSurveyed' | 'noReplica' | 'clock';
+type NodeKind = 'down' | 'waiting' | 'handshake' | 'statusRefused' | 'notSurveyed' | 'noReplica' | 'leftover' | 'clock';
 type IdentityKind = 'otherNode' | 'otherCluster' | 'otherDirectory' | 'oldCopy' | 'notMember';
 type MemberKind = 'disconnected' | 'notFollowing' | 'lag' | 'applyStalled' | 'loadStalled' | 'promoting' | 'learner';
 type ReplicaKind = 'stopped' | 'diverged' | 'loading' | 'snapshotFailed' | 'snapshotUnreadable' | 'snapshotBlocks';

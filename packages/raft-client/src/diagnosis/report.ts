@@ -70,8 +70,11 @@ export interface TaskRow {
 /** One of several groups without shards. */
 export interface GroupRow {
   readonly group: string;
-  /** `degraded`: it commits, but a member does not do its part. `stopped`: it is stored, and is not known to run. */
-  readonly state: 'healthy' | 'degraded' | 'unavailable' | 'stopped' | 'unknown';
+  /**
+   * `degraded`: it commits, but a member does not do its part. `stopped`: it is stored, and is not known to run.
+   * `leftover`: it has ended, and a node still has a replica.
+   */
+  readonly state: 'healthy' | 'degraded' | 'unavailable' | 'stopped' | 'leftover' | 'unknown';
   readonly leader: string | undefined;
   readonly members: readonly { readonly id: string; readonly address: string }[];
 }

@@ -21,6 +21,7 @@ const TONES: Readonly<Record<State, string>> = {
   unknown: 'unknown',
   'under-replicated': 'warning',
   degraded: 'warning',
+  leftover: 'warning',
   unavailable: 'error',
   waiting: 'error',
   down: 'error',
