@@ -46,7 +46,12 @@ groups:
   - name: lol-raft
     rules:
       - alert: LolRaftNoLeader
-        expr: max by (job, group) (lol_raft_role{role="leader"}) == 0
+        # A node with many groups merges them as "*". Then a connected node that knows no leader counts for those.
+        expr: >-
+          max by (job, group) (lol_raft_role{role="leader",group=~"main|directory"}) == 0
+          or (max by (job, group) (lol_raft_role{role="leader"}) == 0 unless on (job) lol_raft_role{group="*"})
+          or (lol_raft_has_leader{group!~"main|directory"} == 0 and on (job, instance) lol_raft_peer_connected == 1
+          and on (job) lol_raft_role{group="*"})
         for: 30s
         labels:
           severity: critical

@@ -138,11 +138,8 @@ describe('the operation of nodes with many groups', function () {
     await pageShows('n1', '101 healthy');
     await pageShows('n1', 'it does not cover 100 groups (t0, t1, t2 and 97 more)');
     expect(await get('n1', '/status?page=3')).to.include('<b>t99</b>');
-    expect(
-      node('n2')
-        .metrics()
-        .match(/^lol_raft_term\{/gm),
-    ).to.have.length(102);
+    expect((await get('n2', '/metrics?groups=all')).match(/^lol_raft_term\{/gm)).to.have.length(102);
+    expect(node('n2').metrics()).to.include('lol_raft_term{group="*"}').and.not.include('group="t99"');
   });
 
   it('wakes no quiescent group for a survey or a health check', async () => {

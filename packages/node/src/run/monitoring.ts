@@ -14,6 +14,7 @@ import type { Log } from '../log/log.js';
 import { groupStatusSource, type StatusCaller } from '../status-page/group-source.js';
 import { PageRoute } from '../status-page/page-route.js';
 import type { AppParts } from './composition.js';
+import { MergedGroups } from './merged-groups.js';
 import { ProblemList } from '../problems/problem-list.js';
 import { ProblemLog } from '../problems/problem-log.js';
 import { problemMetrics } from '../problems/problem-metrics.js';
@@ -47,6 +48,8 @@ export class Monitoring {
   #counted: CountedMetrics | undefined;
   #delays: DelayMonitor | undefined;
   #sources: readonly MetricSource[] = [];
+  /** True only during the synchronous part of a request for `/metrics?groups=all`, which reads the sources. */
+  #showsAllGroups = false;
   #hasStarted = false;
   #awaitsMembers = (): boolean => false;
   #hasElected = (): boolean => false;
@@ -92,7 +95,7 @@ export class Monitoring {
       isStarting: () => !this.#hasStarted,
       routes: [
         ...healthRoutesWith(this.health, () => this.#problems.latest().problems),
-        this.#options.metricsPage?.route ?? plain,
+        this.#withAllGroups(this.#options.metricsPage?.route ?? plain),
         ...(page ? [page] : []),
       ],
       onError: (err) => log.error({ err }, 'a request over HTTP failed'),
@@ -101,11 +104,27 @@ export class Monitoring {
     if (page !== undefined) log.info({ url: this.http.url + page.path }, 'status page');
   }
 
+  #withAllGroups(route: Route): Route {
+    return {
+      ...route,
+      handle: (request) => {
+        this.#showsAllGroups = request.query.get('groups') === 'all';
+        try {
+          return route.handle(request);
+        } finally {
+          this.#showsAllGroups = false;
+        }
+      },
+    };
+  }
+
   /** Begins to count, and returns the service for `raftctl metrics`. @param ofApp the metrics of the app. */
   countMetrics(host: RaftHost, ofApp: readonly MetricSource[]): MountedService {
-    const sources = [...ofApp, stoppedGroupsMetrics(host), clientLimitsMetrics(host)];
+    const [stopped, limits] = [stoppedGroupsMetrics(host), clientLimitsMetrics(host)];
+    const sources = [...ofApp, stopped, limits];
+    const merged = (source: MetricSource): MetricSource => new MergedGroups(source, () => this.#showsAllGroups);
     this.#counted = new CountedMetrics(host);
-    this.#sources = [this.#counted, ...sources];
+    this.#sources = [merged(this.#counted), ...ofApp, merged(stopped), limits];
     for (const source of this.#sources) this.#options.metricsPage?.attach(source);
     return new MetricsService(host, { metrics: this.#counted, sources: [...sources, this.#problemMetrics] }).mounted;
   }
