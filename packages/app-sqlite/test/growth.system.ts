@@ -71,7 +71,11 @@ describe('an app that grows', function () {
     await until(() => /^lol_problems{kind="limit",severity="error".* 1$/m.test(node.metrics()), 'the alert can fire');
   });
 
-  it('moves from memory to SQLite with its timers, effects and idempotency keys', async () => {
+  for (const source of ['the export', 'a backup'])
+    it(`moves from memory to SQLite with the timers, effects and idempotency keys of ${source}`, () =>
+      move(source === 'a backup'));
+
+  async function move(isOfBackup: boolean): Promise<void> {
     await using old = await Cluster.of(1);
     const [backup, database] = [old.path('old.backup'), old.path('new.db')];
     // A drill fires no timer, so the backup has one that is due.
@@ -80,11 +84,18 @@ describe('an app that grows', function () {
     await source.commands.post('second', { idempotencyKey: 'once' });
     const timer = await source.commands.remind('later');
     await raftctl('snapshot', 'save', backup, '--endpoints', source.raft.address);
-    expect(await failure(startIn(old, 'n1', inSqlite))).to.include('--tasks-from" (docs/reference/growth.md)');
+    expect(await failure(startIn(old, 'n1', inSqlite))).to.include('init --from" (docs/reference/growth.md)');
     await raftctl('app', 'export', database, '--from', backup, '--sqlite', BINDING);
     createFile(database, CONVERSION);
     const init = (cluster: Cluster, from = database, tasks = backup): Promise<unknown> =>
-      raftctl('init', '--from', from, '--tasks-from', tasks, '--endpoints', cluster.members['n1']!);
+      raftctl(
+        'init',
+        '--from',
+        from,
+        ...(isOfBackup ? ['--tasks-from', tasks] : ['--tasks', 'keep']),
+        '--endpoints',
+        cluster.members['n1']!,
+      );
 
     const unfit = { name: 'chat', state: sqlite(SCHEMA), commands: { other: () => 1 } } as const;
     for (const [name, refusal] of [
@@ -104,7 +115,7 @@ describe('an app that grows', function () {
     await using cluster = await Cluster.of(2);
     const starting = Promise.all(['n1', 'n2'].map((id) => startIn(cluster, id, inSqlite, { bootstrap: 'manual' })));
     expect(await failure(init(cluster, backup))).to.include('needs a plain SQLite file as --from');
-    expect(await failure(init(cluster, database, database))).to.include('--tasks-from cannot use');
+    if (isOfBackup) expect(await failure(init(cluster, database, database))).to.include('--tasks-from cannot use');
     await init(cluster);
     await starting;
     const nodes = [await startIn(cluster, 'n1', inSqlite, { bootstrap: 'manual' }), (await starting)[1]!] as const;
@@ -117,7 +128,7 @@ describe('an app that grows', function () {
     const mails: string[] = [];
     for (const node of nodes) node.handle('mail', (text) => void mails.push(text));
     await until(() => mails.includes('later'), 'the effect has run');
-  });
+  }
 
   it('runs two clusters in one process, and recovers from a migration that fails in one of them', async () => {
     await using east = await Cluster.of(1);

@@ -36,7 +36,7 @@ describe('a cluster from a plain SQLite file', function () {
     await cluster.stop('n1');
     await cluster.stop('n2');
     const { stdout } = (await raftctl('app', 'export', saved, '--from', backup)) as { readonly stdout: string };
-    expect(stdout).to.match(/saved.db: index \d+; timers and effects that it lacks: 1/);
+    expect(stdout).to.match(/saved.db: index \d+; timers: \d, effects: 1, idempotency keys: 1\n.*--tasks keep/);
     for (const file of [live, saved]) expect(contentsOf(file)).to.deep.equal(contentsOf(restore));
 
     expect(await failure(exporting(live, '--from', backup))).to.include('live.db already exists');

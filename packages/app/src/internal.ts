@@ -6,7 +6,17 @@ export { hostedApp } from './host/host-app.js';
 export { Workers } from './host/workers.js';
 export { checkRuntime, warnIfUnhandled } from './dropped-promises.js';
 export { type BackupContents, encodeBackup } from './machine/backup.js';
-export { carriedTaskProblems, ofDeclaredApp, readCarriedTasks } from './machine/carried-tasks.js';
+export {
+  type CarriedCounts,
+  carriedTaskProblems,
+  type CarriedTasks,
+  carriedTasksOf,
+  countCarried,
+  ofDeclaredApp,
+  onlyIdempotencyKeys,
+  readCarriedTasks,
+  type TaskChoice,
+} from './machine/carried-tasks.js';
 export { carryOver, hasDevelopmentState, hostDevelopmentApp } from './dev/carry-over.js';
 // For lolraft/testing.
 export { decodeChanges } from './changes/entry.js';

@@ -25,7 +25,8 @@ describe('a database with the tasks of a backup', () => {
 
   it('gives both parts back', async () => {
     const parts = (await importPartsOf(file))!;
-    expect([await text(parts.database()), await text(parts.tasks())]).to.deep.equal([DATABASE, 'tasks']);
+    const tasks = typeof parts.tasks === 'function' && (await text(parts.tasks()));
+    expect([await text(parts.database()), tasks]).to.deep.equal([DATABASE, 'tasks']);
   });
 
   it('is neither a database nor a backup for an older node', async () => {

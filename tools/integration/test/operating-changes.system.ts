@@ -98,7 +98,9 @@ describe('operating a declared app', function () {
     });
     await (await deploy(app)).commands.fill();
     const file = await exportFile();
-    expect(select(file, 'SELECT name FROM sqlite_schema').join()).to.equal('_fields,a,_A,__fields,_sqlite_"');
+    expect(select(file, 'SELECT name FROM sqlite_schema').join()).to.equal(
+      '_fields,a,_A,__fields,_sqlite_",_lol_export',
+    );
     expect(select(file, 'SELECT * FROM _fields')).to.deep.equal([['since', '{"$date":"1970-01-01T00:00:00.000Z"}']]);
     expect(select(file, 'SELECT * FROM a')).to.deep.equal([
       [7, '{"n":{"$bigint":"1"}}'],

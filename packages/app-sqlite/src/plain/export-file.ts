@@ -1,4 +1,14 @@
-import { errorMessage, hasSchema, type Meta, ofDeclaredApp, readSnapshot } from '@lolraft/app/internal';
+import {
+  type CarriedCounts,
+  type CarriedTasks,
+  carriedTasksOf,
+  countCarried,
+  errorMessage,
+  hasSchema,
+  type Meta,
+  ofDeclaredApp,
+  readSnapshot,
+} from '@lolraft/app/internal';
 import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { syncFile } from '@lolraft/storage-kit';
 import { Connection } from '../sql/binding.js';
@@ -6,17 +16,26 @@ import { asAppError, isDiskError } from '../sql/errors.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { DumpReader, WITHOUT_JOURNAL } from '../store/dump.js';
 import { exportState, type ToJson } from './export-state.js';
+import { writeExportTable } from './export-table.js';
 
 function noDatabase(): InvalidArgumentError {
   return new InvalidArgumentError('there is no SQLite database to export: the app is not declared, or has shards');
 }
 
+export interface ExportOptions {
+  /** It must be empty. */
+  readonly file: string;
+  /** The module of the binding. */
+  readonly sqlite: string;
+  /** Of the snapshot. An import continues above it, as a restore does. */
+  readonly position: Pick<CarriedTasks, 'index' | 'term'>;
+  /** A state in memory needs it. */
+  readonly toJson?: ToJson | undefined;
+}
+
 /**
- * Writes the state of a snapshot to a plain SQLite file, which must be empty.
- * @param sqlite the module of the binding.
- * @param toJson a state in memory needs it. An older raftctl passes none.
- * @returns the number of timers and effects, which the file lacks.
- * @throws {RaftError}
+ * For raftctl up to 0.4.0.
+ * @returns the number of timers and effects, which that raftctl can import only with `--tasks-from`.
  */
 export async function exportFile(
   snapshot: AsyncIterable<Uint8Array>,
@@ -24,6 +43,15 @@ export async function exportFile(
   sqlite: string,
   toJson?: ToJson,
 ): Promise<number> {
+  const { timers, effects } = await exportApp(snapshot, { file, sqlite, toJson, position: { index: 1, term: 1 } });
+  return timers + effects;
+}
+
+/** Writes a snapshot to a plain SQLite file, with its timers, effects and idempotency keys. @throws {RaftError} */
+export async function exportApp(
+  snapshot: AsyncIterable<Uint8Array>,
+  { file, sqlite, position, toJson }: ExportOptions,
+): Promise<CarriedCounts> {
   const connection = new Connection(loadBinding(sqlite).module, file, 'load');
   try {
     connection.exec(WITHOUT_JOURNAL);
@@ -34,13 +62,13 @@ export async function exportFile(
       if (hasSchema(manifest)) reader = new DumpReader(connection, 'plain');
       else if (toJson === undefined) throw noDatabase();
     };
-    const { state, tasks } = await readSnapshot(ofDeclaredApp(snapshot, noDatabase), check, (items) =>
-      reader?.add(items),
-    );
-    if (reader === undefined) exportState(state, connection, toJson as ToJson);
+    const contents = await readSnapshot(ofDeclaredApp(snapshot, noDatabase), check, (items) => reader?.add(items));
+    if (reader === undefined) exportState(contents.state, connection, toJson as ToJson);
     else reader.finish();
+    const carried = carriedTasksOf(position, contents);
+    writeExportTable(connection, carried);
     await syncFile(file);
-    return [...tasks.values()].length;
+    return countCarried(carried);
   } catch (cause) {
     if (cause instanceof RaftError || (!isDiskError(cause) && asAppError(cause) === undefined)) throw cause;
     throw new RaftError('STORAGE_FAILED', `the database cannot be written: ${errorMessage(cause)}`, { cause });

@@ -2,6 +2,7 @@ import { type Contents, decodeRow, decodeKey, textsOf } from '@lolraft/app/inter
 import type { SqlValue } from '../database.js';
 import type { Connection } from '../sql/binding.js';
 import { quoteName } from '../sql/tokens.js';
+import { EXPORT_TABLE } from './export-table.js';
 
 /** The JSON text of a value of an app. */
 export type ToJson = (value: unknown) => string;
@@ -10,7 +11,7 @@ const FIELDS = '_fields';
 
 /** Writes a state in memory as a table for each `Table`, and one for the other fields. */
 export function exportState({ fields, tables }: Contents['state'], connection: Connection, toJson: ToJson): void {
-  const taken = new Set<string>();
+  const taken = new Set([EXPORT_TABLE]);
   const create = (name: string): ((key: SqlValue, value: unknown) => void) => {
     const table = quoteName(freeName(name, taken));
     // A tuple has the same text as some string, so the key is not unique.

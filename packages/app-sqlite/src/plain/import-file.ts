@@ -3,14 +3,7 @@ import { constants, existsSync, statSync } from 'node:fs';
 import { chmod, copyFile, mkdir, realpath, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { DeclaredApp } from '@lolraft/app';
-import {
-  carriedTaskProblems,
-  errorMessage,
-  type ImportOptions,
-  type Meta,
-  readCarriedTasks,
-  versionOf,
-} from '@lolraft/app/internal';
+import { errorMessage, type ImportOptions, type Meta, versionOf } from '@lolraft/app/internal';
 import { CorruptionError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { writeBackup } from '../backup.js';
 import { Connection } from '../sql/binding.js';
@@ -18,6 +11,7 @@ import { isDamage, isDiskError } from '../sql/errors.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { declarationOf } from '../sql/schema.js';
 import { ensureTemporaryFolder } from '../sql/temporary-files.js';
+import { importTasks } from './import-tasks.js';
 import { prepareImport } from './prepare-import.js';
 
 /** The WAL has the latest rows, and the journal undoes an interrupted transaction. */
@@ -25,19 +19,18 @@ const SUFFIXES = ['', '-wal', '-journal'];
 
 /** See `DatabaseDeclaration.importFile`. */
 export async function importFile(app: DeclaredApp, options: ImportOptions): Promise<string> {
-  const { file, folder, parts } = options;
+  const { file, folder, database } = options;
   const { module } = loadBinding(options.sqlite);
   const [copy, backup] = [path.join(folder, 'copy.db'), path.join(folder, 'backup')];
   let connection: Connection | undefined;
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 });
     ensureTemporaryFolder(module, path.resolve(folder));
-    if (parts === undefined) await copyDatabase(await realpath(file), copy);
-    else await writeFile(copy, parts.database(), { mode: 0o600 });
-    const carried = parts && (await readCarriedTasks(parts.tasks()));
+    if (database === undefined) await copyDatabase(await realpath(file), copy);
+    else await writeFile(copy, database(), { mode: 0o600 });
     connection = new Connection(module, copy, 'load');
-    const problems = prepareImport(module, connection, declarationOf(app));
-    if (carried !== undefined) problems.push(...carriedTaskProblems(app, carried));
+    const { carried, problems: ofTasks } = await importTasks(app, connection, options.tasks);
+    const problems = [...prepareImport(module, connection, declarationOf(app)), ...ofTasks];
     if (problems.length > 0)
       throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
     connection.exec('BEGIN');

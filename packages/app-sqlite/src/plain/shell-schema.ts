@@ -1,10 +1,11 @@
 import { SHADOW_SUFFIXES } from '../sql/shadow-tables.js';
 import { foldCase, tokenize, unquote } from '../sql/tokens.js';
+import { EXPORT_TABLE } from './export-table.js';
 
 /** SQLite quotes the name of a shadow table, and not that of its own tables. */
 const CREATED = /^create table (?:if not exists )?(?:["'](.+?)["']|(sqlite_(?:sequence|stat\d))) \(/i;
 
-/** `.schema` of the sqlite3 shell also prints the tables that only SQLite itself may create. */
+/** `.schema` of the sqlite3 shell also prints the tables that only SQLite itself or an export may create. */
 export function withoutSystemTables(statements: readonly string[]): string[] {
   const heads = statements.map((sql) => tokenize(sql).slice(0, 9));
   const shadows = heads.flatMap((tokens) => {
@@ -15,6 +16,7 @@ export function withoutSystemTables(statements: readonly string[]): string[] {
   });
   return statements.filter((_, position) => {
     const [, quoted = '', own] = CREATED.exec(heads[position]?.map(({ text }) => text).join(' ') ?? '') ?? [];
-    return own === undefined && !shadows.includes(foldCase(quoted));
+    const isOfExport = heads[position]?.slice(0, 3).map(unquote).join(' ') === `create table ${EXPORT_TABLE}`;
+    return own === undefined && !isOfExport && !shadows.includes(foldCase(quoted));
   });
 }

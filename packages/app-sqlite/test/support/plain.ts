@@ -48,11 +48,11 @@ export function schemaOf(file: string): string {
     .join('\n');
 }
 
-/** All objects, rowids and values with their types, without the code under test. Statistics are left out. */
+/** All objects, rowids and values with their types, without the code under test. Statistics and tasks are left out. */
 export function contentsOf(file: string): unknown {
   return withFile(file, (connection) => {
     const objects = connection.all<[string, string, string]>(
-      "SELECT type, name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_stat*' ORDER BY name",
+      "SELECT type, name, sql FROM sqlite_schema WHERE name NOT GLOB 'sqlite_stat*' AND name <> '_lol_export' ORDER BY name",
     );
     return objects.map(([type, name, sql]) => {
       if (type !== 'table') return [sql];

@@ -14,6 +14,7 @@ import type { DatabaseSchema, SqlStep } from '../state/database.js';
 import type { MigrationReport } from '../state/migration-report.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { BackupContents } from './backup.js';
+import type { TaskChoice } from './carried-tasks.js';
 import type { SqlRows } from './operator-sql.js';
 import type { Meta } from './snapshot.js';
 import type { Tasks } from './tasks.js';
@@ -212,8 +213,10 @@ export interface CopyOptions extends Pick<EngineOptions, 'sqlite'> {
 }
 
 export interface ImportOptions extends CopyOptions {
-  /** Set if `file` holds a database, and a backup whose timers, effects and idempotency keys it gets. */
-  readonly parts?: Readonly<Record<'database' | 'tasks', () => AsyncIterable<Uint8Array>>> | undefined;
+  /** Set if the database is only a part of `file`. */
+  readonly database?: (() => AsyncIterable<Uint8Array>) | undefined;
+  /** What to do with the tasks of an export, or a backup whose timers, effects and idempotency keys replace them. */
+  readonly tasks?: TaskChoice | (() => AsyncIterable<Uint8Array>) | undefined;
 }
 
 /** The state that other code has stored. */

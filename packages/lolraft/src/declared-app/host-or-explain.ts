@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
@@ -19,7 +19,7 @@ import type { CheckedOptions } from '../node/options.js';
  * also lists all problems of the file, so that one correction is enough.
  */
 export async function hostOrExplain<A extends DeclaredApp>(
-  { app, log, sqlite, allowSql, onError, restore: file }: CheckedOptions & { readonly app: A },
+  { app, log, sqlite, allowSql, onError, restore }: CheckedOptions & { readonly app: A },
   folder: string,
   takeDatabase: EngineOptions['takeDatabase'],
 ): Promise<HostedApp<A>> {
@@ -27,11 +27,17 @@ export async function hostOrExplain<A extends DeclaredApp>(
     return hostedApp(app, { log, sqlite, allowSql, folder, onError, takeDatabase }).hosted;
   } catch (error) {
     if (!(error instanceof InvalidArgumentError) || !hasDatabase(app)) throw error;
-    if (typeof file !== 'string' || !existsSync(file) || !(await isSqliteFile(file))) throw error;
+    const { from: file, tasks } = typeof restore === 'object' ? restore : { from: restore, tasks: undefined };
+    if (
+      typeof file !== 'string' ||
+      statSync(file, { throwIfNoEntry: false })?.isFile() !== true ||
+      !(await isSqliteFile(file))
+    )
+      throw error;
     // The data directory is not locked yet.
     const scratch = await mkdtemp(path.join(tmpdir(), 'lolraft-'));
     try {
-      await (app.state.database as DatabaseDeclaration).importFile(app, { file, folder: scratch, sqlite });
+      await (app.state.database as DatabaseDeclaration).importFile(app, { file, tasks, folder: scratch, sqlite });
     } catch (problems) {
       if (errorMessage(problems) !== error.message)
         throw new InvalidArgumentError(`${error.message}\n${file} cannot be imported: ${errorMessage(problems)}`);

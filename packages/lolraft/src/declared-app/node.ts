@@ -7,6 +7,7 @@ import {
   hasDatabase,
   hostedApp,
   type RestorePlan,
+  type TaskChoice,
   versionOf,
 } from '@lolraft/app/internal';
 import type { ReplayApp } from '@lolraft/node/internal';
@@ -86,6 +87,11 @@ interface Development<A extends DeclaredApp> {
   close(): Promise<void>;
 }
 
+/** The choice in the option `restore` holds only for the file that it names. */
+function taskChoiceFor(file: string, restore: CheckedOptions['restore']): TaskChoice | undefined {
+  return typeof restore === 'object' && restore.from === file ? restore.tasks : undefined;
+}
+
 /** `start` for a declared app. */
 export async function startDeclaredApp<A extends DeclaredApp>(
   options: CheckedOptions & { readonly app: A },
@@ -128,7 +134,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
       await removeImport();
       return (options.app.state.database as DatabaseDeclaration).importFile(options.app, {
         file,
-        parts,
+        ...(parts ?? { tasks: taskChoiceFor(file, options.restore) }),
         folder: importFolder,
         sqlite: options.sqlite,
       });

@@ -65,7 +65,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly services?: Mounting<RaftNode<unknown, unknown>>;
   /**
    * What to bootstrap a new cluster from: a file of `raftctl snapshot save`, an archive or a point in it, or for an app
-   * in SQLite a plain database. Pass the same to each initial member. It is read only if the folder is new.
+   * in SQLite a plain database. An export with pending tasks needs `{ from, tasks }`. Pass the same to each initial
+   * member. It is read only if the folder is new.
    */
   readonly restore?: string | RestoreOptions;
   /**
@@ -179,5 +180,6 @@ export interface CheckedOptions extends NodeOptions {
 
 /** Names the option `restore` in messages. */
 export function restoreName({ restore }: CheckedOptions): string | undefined {
-  return typeof restore === 'object' ? 'the archive' : restore;
+  if (typeof restore !== 'object') return restore;
+  return restore.tasks !== undefined && typeof restore.from === 'string' ? restore.from : 'the archive';
 }

@@ -18,7 +18,7 @@ import { findRestorePoint, type RestorePoint, type SearchOptions } from '../arch
 import { type Log, notice } from '../log/log.js';
 import { counted } from './counted.js';
 import { readBackupFile } from './read-backup-file.js';
-import { step } from './restore-source.js';
+import { isSqliteFile, step } from './restore-source.js';
 import { createReadStream } from 'node:fs';
 import type { Origin } from '../archive/origin.js';
 import { storesOf } from '../archive/own-history.js';
@@ -77,6 +77,7 @@ export class RestoreFiles {
     this.progress('verifying the backup');
     if (typeof source === 'string' && !isArchive(source, 'restore')) return (this.#file = source);
     const target: RestoreOptions = typeof source === 'string' ? { from: source } : source;
+    if (target.tasks !== undefined) return (this.#file = await databaseOf(target));
     if (typeof target.from === 'string' && !isArchive(target.from, 'restore'))
       throw new InvalidArgumentError(`restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX`);
     using opened = await openArchive(target.from, this.#options.openBucket);
@@ -194,6 +195,18 @@ export class RestoreFiles {
     this.#file = this.#request = this.#source = undefined;
     return rm(this.folder, { recursive: true, force: true });
   }
+}
+
+/** A backup and an archive always keep their tasks, so `tasks: 'drop'` must not pass for them. */
+async function databaseOf({ from, at, before, cluster }: RestoreOptions): Promise<string> {
+  if (typeof from !== 'string' || isArchive(from, 'restore') || !(await isSqliteFile(from)))
+    throw new InvalidArgumentError(
+      'restore.tasks needs a plain SQLite file as restore.from. A backup or an archive keeps its tasks: to run none ' +
+        'of them, set drill: true',
+    );
+  if ((at ?? before ?? cluster) !== undefined)
+    throw new InvalidArgumentError(`restore: ${from} is no archive, so it has only one state`);
+  return from;
 }
 
 async function* scanState(file: string): AsyncGenerator<Uint8Array, void> {

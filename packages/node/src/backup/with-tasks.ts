@@ -1,17 +1,22 @@
-// A plain SQLite file with the tasks of a backup, as a client sends them (format 1): one line with the size of the
-// file, the file, and a backup. An older node takes this for a damaged backup, so it cannot drop the tasks silently.
+// A plain SQLite file and what becomes of its tasks, as a client sends them. An older node takes either format for a
+// damaged backup, so it cannot ignore them silently.
+// - Format 1: one line with the size of the file, the file, and a backup that has the tasks.
+// - Format 2: one line with the choice for the tasks of an export, and the file.
 import { createReadStream } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { readBackupFile } from './read-backup-file.js';
 
 const LINE = /^lol tasks 1 (\d{1,15})\n/;
+const CHOICE_LINE = /^lol tasks 2 (keep|drop)\n/;
 const MAX_LINE_BYTES = 32;
 
-/** The parts of a file that `withTasks` has made. */
+export type TaskChoice = 'keep' | 'drop';
+
+/** The parts of a file that `withTasks` or `withTaskChoice` has made. */
 export interface ImportParts {
   readonly database: () => AsyncIterable<Uint8Array>;
-  readonly tasks: () => AsyncIterable<Uint8Array>;
+  readonly tasks: TaskChoice | (() => AsyncIterable<Uint8Array>);
 }
 
 /** @throws {InvalidArgumentError} unless `database` has `size` bytes. */
@@ -31,9 +36,21 @@ export async function* withTasks(
   yield* tasks;
 }
 
+export async function* withTaskChoice(
+  database: AsyncIterable<Uint8Array>,
+  choice: TaskChoice,
+): AsyncGenerator<Uint8Array, void> {
+  yield Buffer.from(`lol tasks 2 ${choice}\n`);
+  yield* database;
+}
+
 /** Undefined for any other file. */
 export async function importPartsOf(file: string): Promise<ImportParts | undefined> {
-  const [line, size] = LINE.exec(await text(createReadStream(file, { end: MAX_LINE_BYTES }))) ?? [];
+  const head = await text(createReadStream(file, { end: MAX_LINE_BYTES }));
+  const [choiceLine, choice] = CHOICE_LINE.exec(head) ?? [];
+  if (choiceLine !== undefined)
+    return { database: () => readBackupFile(file, choiceLine.length), tasks: choice as TaskChoice };
+  const [line, size] = LINE.exec(head) ?? [];
   if (line === undefined) return undefined;
   const end = line.length + Number(size);
   return { database: () => readBackupFile(file, line.length, end), tasks: () => readBackupFile(file, end) };

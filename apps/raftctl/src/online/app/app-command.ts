@@ -71,8 +71,9 @@ Examples:
 
 const EXPORT_HELP = `
 It needs the package @lolraft/app-sqlite: run it in the folder of your app.
-The file has the schema and the rows, without timers and effects. A state in memory gives a table for each Table, and
-_fields for the rest, with the columns key and value. A value is JSON, as in "raftctl app --help".
+The file has the schema and the rows, and in the table _lol_export the timers, effects and idempotency keys.
+A state in memory gives a table for each Table, and _fields for the rest, with the columns key and value. A value is
+JSON, as in "raftctl app --help".
 Any point of an archive can be exported, except within a log of calls from before 0.5.0. The temporary files lie
 beside the new file.
 

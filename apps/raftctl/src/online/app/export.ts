@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import process from 'node:process';
-import type { StoredApp } from '@lolraft/app/internal';
+import type { CarriedCounts, StoredApp } from '@lolraft/app/internal';
 import { EXIT } from '@lolraft/cli';
 import {
   freshSnapshot,
@@ -23,7 +23,7 @@ import { valueToJson } from '../../json-values.js';
 import { type PointFlags, targetOf } from '../../point-options.js';
 import { type PointOptions, readPoint } from './archive-point.js';
 
-const KEEP_TASKS = '. To begin a cluster with this file and those, use "raftctl init --tasks-from"';
+const CHOOSE_TASKS = 'to begin a cluster with it, add --tasks keep or --tasks drop to "raftctl init --from"';
 
 interface Flags extends PointFlags {
   readonly from?: string;
@@ -32,7 +32,10 @@ interface Flags extends PointFlags {
 
 /** The entry `internal` of `@lolraft/app-sqlite`, on which raftctl does not depend. */
 interface Exporter {
-  exportFile(state: AsyncIterable<Uint8Array>, file: string, sqlite: string, toJson: typeof jsonOf): Promise<number>;
+  exportApp(
+    state: AsyncIterable<Uint8Array>,
+    options: { file: string; sqlite: string; position: { index: number; term: number }; toJson: typeof jsonOf },
+  ): Promise<CarriedCounts>;
   hostStandIn(app: StoredApp, options: object): ReturnType<PointOptions['openApp']>;
 }
 
@@ -66,7 +69,7 @@ async function write(
   file: string,
   read: (options: PointOptions) => AsyncIterable<Uint8Array>,
 ): Promise<number> {
-  const exportFile = load('exportFile');
+  const exportApp = load('exportApp');
   const onProgress = (text: string | undefined): void => call.terminal.progress(text);
   const warn = (text: string): void => {
     onProgress(undefined);
@@ -93,17 +96,21 @@ async function write(
       yield piece;
     }
   }
-  const { index, tasks } = await writeAtomically(file, false, async (temporary) => {
+  const { index, timers, effects, idempotencyKeys } = await writeAtomically(file, false, async (temporary) => {
     const { header, state, close } = await openResource(bytes(`${temporary}-replay`));
     try {
-      return { index: header.index, tasks: await exportFile(state, temporary, sqlite, jsonOf) };
+      const counts = await exportApp(state, { file: temporary, sqlite, position: header, toJson: jsonOf });
+      return { index: header.index, ...counts };
     } finally {
       await close();
     }
   }).finally(() => onProgress(undefined));
   call.show(
-    () => `${file}: index ${index}${tasks === 0 ? '' : `; timers and effects that it lacks: ${tasks}${KEEP_TASKS}`}`,
-    () => ({ file, index, omittedTasks: tasks }),
+    () => [
+      `${file}: index ${index}; timers: ${timers}, effects: ${effects}, idempotency keys: ${idempotencyKeys}`,
+      ...(timers + effects === 0 ? [] : [CHOOSE_TASKS]),
+    ],
+    () => ({ file, index, timers, effects, idempotencyKeys }),
   );
   for (const text of differences) warn(`${text}. If the nodes had another binding of SQLite, name it with --sqlite`);
   return differences.length === 0 ? EXIT.ok : EXIT.failed;

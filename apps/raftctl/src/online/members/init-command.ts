@@ -28,8 +28,9 @@ With --from, the cluster begins with a backup of "raftctl snapshot save", or an 
 command sends the file, and ends once its data is served. It fails if a cluster exists. The default timeout does not
 limit the transfer. An archive is a folder or s3://BUCKET/PREFIX: see "raftctl archive". The node replays its log.
 
---tasks-from moves a state from memory to SQLite: see docs/reference/growth.md. A node of 0.3.0 refuses that,
-as "not a complete backup".
+A file of "raftctl app export" with pending timers or effects needs --tasks: keep if this cluster replaces the old one,
+and drop for a copy, which must not repeat them. --tasks-from takes them from a backup instead. Older nodes refuse
+these options, as "not a complete backup": --tasks up to 0.4.0, and --tasks-from up to 0.3.0.
 
 Never run it from a start script: after a loss of all directories it would create an empty cluster, unless the
 nodes find a backup of theirs in their archive.
@@ -61,6 +62,7 @@ async function openFile(file: string): Promise<BackupStream> {
 
 interface Flags extends TargetFlags {
   readonly from?: string;
+  readonly tasks?: 'keep' | 'drop';
   readonly tasksFrom?: string;
   readonly clusterVersion?: string;
   readonly skipUnreadableArchive?: boolean;
@@ -91,7 +93,8 @@ function versionLine({ clusterVersion, highest = 0 }: Versions, limit = Infinity
 }
 
 async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResult> {
-  const { at, before, cluster, tasksFrom } = call.options;
+  const { at, before, cluster, tasks, tasksFrom } = call.options;
+  if (tasks !== undefined) (await import('./tasks-from.js')).refuseArchive(from);
   const restored =
     tasksFrom === undefined ? await (await import('./archive-restore.js')).restoreIfArchive(call, from) : undefined;
   if (restored !== undefined) return restored;
@@ -99,9 +102,12 @@ async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResul
   const file = await openFile(from);
   if ((at ?? before ?? cluster) !== undefined)
     throw new InvalidArgumentError(`${from} is no archive, so it has only one state`);
-  const backup =
-    tasksFrom === undefined ? file : await (await import('./tasks-from.js')).addTasks(from, file, tasksFrom);
-  return await new ClusterRestore(call, backup).run();
+  return await new ClusterRestore(call, await withTaskFlags(from, file, call.options)).run();
+}
+
+async function withTaskFlags(from: string, file: BackupStream, { tasks, tasksFrom }: Flags): Promise<BackupStream> {
+  if (tasks !== undefined) return await (await import('./tasks-from.js')).addTaskChoice(from, file, tasks);
+  return tasksFrom === undefined ? file : await (await import('./tasks-from.js')).addTasks(from, file, tasksFrom);
 }
 
 async function init(call: OnlineCall<Flags>): Promise<number> {
@@ -112,6 +118,8 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
     throw new InvalidArgumentError('--accept-differences and --migrate need --from, which names the archive');
   if (from === undefined && call.options.tasksFrom !== undefined)
     throw new InvalidArgumentError('--tasks-from needs --from, which names the plain SQLite database');
+  if (from === undefined && call.options.tasks !== undefined)
+    throw new InvalidArgumentError('--tasks needs --from, which names the file of "raftctl app export"');
   const maxVersion = versionLimitOf(call.options);
   const request = { skipsUnreadableArchive: call.options.skipUnreadableArchive, maxVersion };
   const deadline = performance.now() + (call.namedTimeout ?? Infinity);
@@ -148,6 +156,11 @@ export function initCommand(calls: Calls): Command {
         '--skip-unreadable-archive',
         'create an empty cluster even if the archive cannot be read, and so may have a backup',
       ).conflicts('from'),
+    )
+    .addOption(
+      new Option('--tasks <choice>', 'with an export: what becomes of its pending timers and effects')
+        .choices(['keep', 'drop'])
+        .conflicts('tasksFrom'),
     )
     .option(
       '--tasks-from <file>',

@@ -255,6 +255,13 @@ export const SQLITE: readonly Mutant[] = [
     'cells.some((cell)',
     'cells.every((cell)',
   ),
+  one(
+    'sqlite-an-import-runs-tasks-without-consent',
+    'an import neither runs nor drops tasks unless it is told to',
+    'plain/import-tasks',
+    'timers + effects > 0',
+    'false',
+  ),
   one('sqlite-an-import-skips-the-wal', 'an import keeps each row', 'plain/import-file', "'-wal', ", ''),
   one(
     'sqlite-an-import-reads-a-changing-file',
