@@ -1,11 +1,12 @@
 import { bytesToJson, EXIT } from '@lolraft/cli';
 import { commandProcess, print, processTerminal } from '@lolraft/cli/internal';
-import { CrossShardError, type KvsClient, MAX_TXN_OPERATIONS, putKey } from '@lolraft/kvs-client';
+import { CrossShardError, type KvsClient, KvsError, MAX_TXN_OPERATIONS, putKey } from '@lolraft/kvs-client';
 import { RaftError } from '@lolraft/raft-core';
 import { keyOfBytes } from '@lolraft/sharding/client';
 import { holdsKey } from '@lolraft/sharding/client/internal';
 import { Command } from 'commander';
-import { lineOf, type NumberedPair, pairsOf } from './bulk-lines.js';
+import { type LeasedPair, LoadedLeases, withLeaseTimes } from './bulk-leases.js';
+import { FAILURE_LINE, lineOf, type NumberedPair, pairsOf } from './bulk-lines.js';
 import { printBytes } from './io.js';
 import { addClientOptions, type ClientOptions, refuseEncoding, withClient } from './session.js';
 
@@ -28,19 +29,21 @@ function dump(): Command {
     .option('--prefix <prefix>', 'only keys with this prefix')
     .addHelpText(
       'after',
-      '\nEach line is {"key": "...", "value": "..."}. All else is dropped, such as leases and revisions.\n' +
+      '\nEach line is {"key": "...", "value": "..."}. A key with a lease also has "lease": {"id", "ttl", "left"}, in\n' +
+        'milliseconds. All else is dropped, such as revisions, and leases without keys.\n' +
         'If the revision is compacted meanwhile, the dump fails: repeat it, or save a snapshot.\n',
     )
     .action(async (options: ClientOptions & { readonly prefix?: string }) => {
       await withClient(options, async (client) => {
         refuseEncoding(options, 'a dump');
-        let leased = 0;
-        for await (const kv of client.range({ prefix: options.prefix ?? '' })) {
-          await printBytes(lineOf(kv));
-          if (kv.lease !== 0) leased++;
+        try {
+          for await (const pair of withLeaseTimes(client, client.range({ prefix: options.prefix ?? '' })))
+            await printBytes(lineOf(pair));
+        } catch (error) {
+          await printBytes(FAILURE_LINE);
+          throw error;
         }
         warn(NOT_DUMPED);
-        if (leased > 0) warn(`a dump has no leases, so ${leased} of its keys will never expire once they are loaded`);
         return EXIT.ok;
       });
     });
@@ -51,19 +54,23 @@ function load(): Command {
     .addHelpText(
       'after',
       '\nIt writes up to 128 keys at a time, each batch atomically.\n' +
+        'Keys get a new lease for the time that theirs had left, unless the store still has that lease.\n' +
         'Keys that are not in the dump stay as they are. If loading fails, start it again from the beginning.\n',
     )
     .action(async (options: ClientOptions) => {
       await withClient(options, async (client) => {
         refuseEncoding(options, 'a dump');
+        const leases = new LoadedLeases(client);
         let keys = 0;
         try {
           for await (const batch of batchesOf(pairsOf(commandProcess().stdin, warn)))
-            for await (const written of write(client, batch)) keys += written;
+            for await (const written of write(client, leases, await leases.attach(batch))) keys += written;
         } catch (error) {
           if (options.json !== true) processTerminal.note(`kvs: loaded ${keys} keys, then it failed`);
           throw error;
         }
+        const { expiredKeys } = leases;
+        if (expiredKeys > 0) warn(`keys that were left out, because their lease has ended: ${expiredKeys}`);
         print(options.json === true ? JSON.stringify({ keys }) : `loaded ${keys}`);
         return EXIT.ok;
       });
@@ -74,11 +81,16 @@ function load(): Command {
  * Writes in one transaction or, if the keys are in several shards, in one for each of them.
  * @yields the number of keys of each transaction.
  */
-async function* write(client: KvsClient, batch: readonly NumberedPair[]): AsyncGenerator<number, void, undefined> {
+async function* write(
+  client: KvsClient,
+  leases: LoadedLeases,
+  batch: readonly LeasedPair[],
+): AsyncGenerator<number, void, undefined> {
+  if (batch.length === 0) return;
   try {
     await client.txn(
       [],
-      batch.map(({ key, value }) => putKey(key, value)),
+      batch.map(({ key, value, leaseId }) => putKey(key, value, false, leaseId === 0 ? undefined : { lease: leaseId })),
     );
     yield batch.length;
   } catch (error) {
@@ -86,15 +98,21 @@ async function* write(client: KvsClient, batch: readonly NumberedPair[]): AsyncG
       for (const shard of error.shards)
         yield* write(
           client,
+          leases,
           batch.filter(({ key }) => holdsKey(shard, keyOfBytes(key))),
         );
       return;
+    }
+    if (error instanceof KvsError && error.code === 'LEASE_NOT_FOUND') {
+      const alive = await leases.dropEnded(batch);
+      if (alive.length === batch.length) throw error;
+      return yield* write(client, leases, alive);
     }
     if (!(error instanceof RaftError) || error.code !== 'ENTRY_TOO_LARGE') throw error;
     const [first] = batch;
     if (first !== undefined && batch.length === 1) throw tooLarge(first, error);
     // Only the server knows its limit, and it does not say which value is over it.
-    for (const pair of batch) yield* write(client, [pair]);
+    for (const pair of batch) yield* write(client, leases, [pair]);
   }
 }
 

@@ -1,7 +1,7 @@
 import { bytesToJson } from '@lolraft/cli';
 import { bytesFromJson } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import type { KeyValue } from '@lolraft/kvs-client';
+import { type KeyValue, type LeaseTime, MAX_LEASE_TTL } from '@lolraft/kvs-client';
 import { errorMessage, printable } from '@lolraft/raft-core/internal';
 import { linesOf } from './text-lines.js';
 
@@ -17,15 +17,21 @@ const SHOWN_NAME_LENGTH = 100;
 type Notice = (finding: string) => void;
 
 /** The key and value in one line of a dump. */
-export type Pair = Pick<KeyValue, 'key' | 'value'>;
+export interface Pair extends Pick<KeyValue, 'key' | 'value'> {
+  readonly lease?: LeaseTime | undefined;
+}
 
 /** A pair, and the number of its line. */
 export interface NumberedPair extends Pair {
   readonly line: number;
 }
 
-export function lineOf({ key, value }: Pair): Uint8Array {
-  return Buffer.from(JSON.stringify({ key: bytesToJson(key), value: bytesToJson(value) }));
+/** Ends a dump that has failed. Every release refuses to load it, so a pipe into `load` fails too. */
+export const FAILURE_LINE = Buffer.from('{"incomplete":true}');
+
+export function lineOf({ key, value, lease: time }: Pair): Uint8Array {
+  const lease = time && { id: time.id, ttl: time.ttl, left: time.left };
+  return Buffer.from(JSON.stringify({ key: bytesToJson(key), value: bytesToJson(value), lease }));
 }
 
 /**
@@ -66,15 +72,38 @@ function parsePair(line: Buffer, where: string, notice: Notice): Pair | undefine
   const mayBeBase64 = typeof key !== 'object' || typeof value === 'string';
   if (mayBeBase64 && ETCD_FIELDS.some((name) => name in others))
     throw new InvalidArgumentError(`${where} is JSON of etcd, which has keys and values in base64. ${FROM_ETCD}`);
+  if (key === undefined && others['incomplete'] === true)
+    throw new InvalidArgumentError(`${where} says that the dump has failed there, so it lacks keys: dump again`);
   if (key === undefined || value === undefined) throw new InvalidArgumentError(`${where} has no "key" and "value"`);
-  const pair = { key: bytesOf(key, `the key of ${where}`), value: bytesOf(value, `the value of ${where}`) };
+  const lease = leaseOf(others['lease'], where);
+  const pair = { key: bytesOf(key, `the key of ${where}`), value: bytesOf(value, `the value of ${where}`), lease };
   const inner = [key, value].flatMap((each) => Object.keys(fieldsOf(each)).filter((name) => name !== 'base64'));
-  for (const name of [...Object.keys(others), ...inner]) {
-    const effect = name === 'lease' || name === 'ttl' ? ', so the keys never expire' : '';
+  const dropped = Object.keys(others).filter((name) => name !== 'lease' || lease === undefined);
+  for (const name of [...dropped, ...inner]) {
+    const effect = lease === undefined && (name === 'lease' || name === 'ttl') ? ', so the keys never expire' : '';
     notice(`the field ${printable(JSON.stringify(name.slice(0, SHOWN_NAME_LENGTH)))} is dropped${effect}`);
   }
   if (looksLikeBase64(key, value)) notice(`keys and values that look like base64 are stored as text. ${FROM_ETCD}`);
   return pair;
+}
+
+/** Undefined unless it is an object: other JSON, such as that of `kvs range`, has only the id, and no time. */
+function leaseOf(json: unknown, where: string): LeaseTime | undefined {
+  if (typeof json !== 'object' || json === null) return undefined;
+  const { id, ttl, left } = fieldsOf(json);
+  if (
+    isInteger(id, 1, Number.MAX_SAFE_INTEGER) &&
+    isInteger(ttl, 0, MAX_LEASE_TTL) &&
+    isInteger(left, 0, Number.MAX_SAFE_INTEGER)
+  )
+    return { id, ttl, left: Math.min(left, MAX_LEASE_TTL) };
+  throw new InvalidArgumentError(
+    `the lease of ${where} must have an "id" above 0, and "ttl" and "left" in whole milliseconds`,
+  );
+}
+
+function isInteger(value: unknown, least: number, most: number): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= least && value <= most;
 }
 
 function fieldsOf(json: unknown): Readonly<Record<string, unknown>> {

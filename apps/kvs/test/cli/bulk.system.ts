@@ -41,15 +41,6 @@ describe('kvs dump and load', function () {
     expect((await kvs(['dump'])).out === dumped.out).to.equal(true);
   });
 
-  it('warn of the keys that lose their lease', async () => {
-    const lease = (await kvs(['lease', 'grant', '10m'])).out.trim();
-    for (const key of ['leased/1', 'leased/2']) await kvs(['put', key, 'x', '--lease', lease]);
-    await client.put('leased/not', 'x');
-    const { code, out, err } = await kvs(['dump', '--prefix', 'leased/']);
-    expect([code, out.split('\n').length]).to.deep.equal([0, 4]);
-    expect(err).to.include('kvs: warning: a dump has no leases, so 2 of its keys will never expire');
-  });
-
   it('warn once of each unknown field, up to a limit', async () => {
     const lines = [{ ttl: 5 }, { ttl: 6, note: 1 }, { value: { base64: 'eA==', type: 'text' } }];
     const input = lines.map((more, i) => JSON.stringify({ key: `field/${i}`, value: 'x', ...more })).join('\n');
