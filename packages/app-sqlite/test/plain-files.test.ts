@@ -250,6 +250,13 @@ describe('a plain SQLite file', () => {
     ]);
   });
 
+  it('is refused if it is an export with pending tasks, and no choice is made', async () => {
+    await using test = new TestReplica(sqlApp(ROWS));
+    await test.batch(['later', { then: 'SELECT 1' }]);
+    file = await exported(test);
+    expect(await refusal(ROWS)).to.include('pending tasks (timers: 1, effects: 1)');
+  });
+
   it("is not a node's own database", async () => {
     await using test = new TestReplica(sqlApp(ROWS));
     await test.sql('SELECT 1');
