@@ -8,6 +8,7 @@ import {
   HeadObjectCommand,
   ListMultipartUploadsCommand,
   ListObjectsV2Command,
+  ListPartsCommand,
   PutObjectCommand,
   UploadPartCommand,
   UploadPartCopyCommand,
@@ -17,10 +18,12 @@ import {
   type S3Client,
 } from '@aws-sdk/client-s3';
 import { SnapshotStoreError } from '@lolraft/raft-core';
+import { warnOnce } from '@lolraft/raft-core/internal';
 import type { Attempts, EarlyRetry } from './early-retry.js';
 import {
   failure,
   isConditionRefused,
+  isDenied,
   isUnexplained,
   isNotFound,
   isNotImplemented,
@@ -49,6 +52,8 @@ export interface ObjectInfo {
 export interface Upload {
   readonly key: string;
   readonly id: string;
+  /** Of a listed upload: milliseconds since 1970, by the server's clock. */
+  readonly begunAt?: number | undefined;
 }
 
 /** The body of one upload request. */
@@ -204,15 +209,46 @@ export class S3Bucket {
     });
   }
 
-  /** Aborts a multipart upload. A missing upload is not an error. */
+  /** Aborts a multipart upload. A missing upload is not an error, and a missing permission only a warning. */
   async abortUpload({ key, id }: Upload, context: RequestContext = {}): Promise<void> {
     const command = new AbortMultipartUploadCommand({ Bucket: this.settings.bucket, Key: key, UploadId: id });
     const action = 'AbortMultipartUpload';
     try {
       await this.#send(action, key, context, (options) => this.#client.send(command, options));
     } catch (error) {
-      if (!isNoSuchUpload(error)) throw this.#failure(error, action, key);
+      if (isDenied(error)) this.#warnOfUploads();
+      else if (!isNoSuchUpload(error)) throw this.#failure(error, action, key);
     }
+  }
+
+  /**
+   * When the upload last got a part, or else when it began. `-Infinity` if it has ended, and undefined if the server
+   * does not say.
+   */
+  async lastPartAt({ key, id, begunAt }: Upload, context: RequestContext): Promise<number | undefined> {
+    let last = begunAt ?? Infinity;
+    try {
+      for (let marker: string | undefined; ; ) {
+        const input = { Bucket: this.settings.bucket, Key: key, UploadId: id, PartNumberMarker: marker };
+        const command = new ListPartsCommand(input);
+        const page = await this.#send('ListParts', key, context, (options) => this.#client.send(command, options));
+        for (const { LastModified } of page.Parts ?? []) last = Math.max(last, LastModified?.getTime() ?? Infinity);
+        if (page.IsTruncated !== true) return Number.isFinite(last) ? last : undefined;
+        if (page.NextPartNumberMarker === undefined || page.NextPartNumberMarker === marker) return undefined;
+        marker = page.NextPartNumberMarker;
+      }
+    } catch (error) {
+      if (isNoSuchUpload(error)) return -Infinity;
+      if (isDenied(error) || isNotImplemented(error)) return undefined;
+      throw this.#failure(error, 'ListParts', key);
+    }
+  }
+
+  #warnOfUploads(): void {
+    warnOnce(
+      `unfinished uploads in the bucket ${this.settings.bucket} cannot be cleaned up`,
+      'allow s3:ListBucketMultipartUploads and s3:AbortMultipartUpload, or let a lifecycle rule abort them',
+    );
   }
 
   /**
@@ -324,8 +360,8 @@ export class S3Bucket {
     } while (token !== undefined);
   }
 
-  /** Lists unfinished multipart uploads. Yields nothing if the server cannot list them. */
-  async *uploads(prefix: string): AsyncGenerator<Upload> {
+  /** Lists unfinished multipart uploads. Yields nothing if the server cannot list them, or does not allow it. */
+  async *uploads(prefix: string, context: RequestContext = {}): AsyncGenerator<Upload> {
     const action = 'ListMultipartUploads';
     let marker: { readonly key: string | undefined; readonly id: string | undefined } | undefined;
     for (;;) {
@@ -335,14 +371,16 @@ export class S3Bucket {
         KeyMarker: marker?.key,
         UploadIdMarker: marker?.id,
       });
-      const page = await this.#send(action, prefix, {}, (options) => this.#client.send(command, options)).catch(
+      const page = await this.#send(action, prefix, context, (options) => this.#client.send(command, options)).catch(
         (error: unknown) => {
-          if (isNotImplemented(error)) return undefined;
-          throw this.#failure(error, action, prefix);
+          if (isDenied(error)) this.#warnOfUploads();
+          else if (!isNotImplemented(error)) throw this.#failure(error, action, prefix);
+          return undefined;
         },
       );
-      for (const { Key, UploadId } of page?.Uploads ?? [])
-        if (Key !== undefined && UploadId !== undefined) yield { key: Key, id: UploadId };
+      for (const { Key, UploadId, Initiated } of page?.Uploads ?? [])
+        if (Key !== undefined && UploadId !== undefined)
+          yield { key: Key, id: UploadId, begunAt: Initiated?.getTime() };
       if (page?.IsTruncated !== true || page.NextKeyMarker === undefined) return;
       marker = { key: page.NextKeyMarker, id: page.NextUploadIdMarker };
     }

@@ -54,6 +54,11 @@ export function isUnexplained(error: unknown): boolean {
   return status === 400 || status === 403 || status === 301;
 }
 
+/** Whether the credentials are valid, but lack a permission. */
+export function isDenied(error: unknown): boolean {
+  return describe(error).name === 'AccessDenied';
+}
+
 /** Whether the server does not support the request. */
 export function isNotImplemented(error: unknown): boolean {
   const { name, status } = describe(error);

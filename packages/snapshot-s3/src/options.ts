@@ -39,7 +39,8 @@ export interface S3SnapshotsOptions {
   readonly contentMd5?: boolean;
   /**
    * Bytes per upload part, from 5 MiB to 5 GiB. An upload has at most 10,000 parts, so the last 1,000 are larger,
-   * up to 1 GiB. With the default they begin at 44 GiB, and an object can have 567 GiB. Default: 5 MiB.
+   * up to 1 GiB. With the default they begin at 44 GiB, and an object can have 567 GiB. Cloudflare R2 demands equal
+   * parts, so an object there has at most 9,000 times this size. Default: 5 MiB.
    */
   readonly partBytes?: number;
   /**

@@ -3,6 +3,7 @@ import { S3Bucket } from './bucket.js';
 import { clientOf } from './client.js';
 import { EarlyRetry } from './early-retry.js';
 import { Interruptible, Interruptibles } from './interruptible.js';
+import { type AbandonedUploads, abortOldUploads } from './old-uploads.js';
 import { isClient, type S3SnapshotsOptions, settingsOf } from './options.js';
 import { readObject } from './s3-reader.js';
 import { S3Writer } from './s3-writer.js';
@@ -63,6 +64,11 @@ export class S3Archive implements Archive {
 
   delete(name: string, signal?: AbortSignal): Promise<void> {
     return this.#bucket.delete(this.#key(name), { signal });
+  }
+
+  /** @internal */
+  abortUploads(abandoned: AbandonedUploads, signal?: AbortSignal): Promise<void> {
+    return abortOldUploads(this.#bucket, abandoned, signal);
   }
 
   /** Ends all requests, and the connections of a client that the archive has created. */

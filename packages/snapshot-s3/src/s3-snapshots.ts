@@ -26,6 +26,9 @@ import { copyObject } from './s3-copy.js';
 import { readObject } from './s3-reader.js';
 import { S3Writer } from './s3-writer.js';
 
+/** How long a new snapshot waits for the abort of an earlier upload with its key. */
+const CLEANUP_TIMEOUT_MS = 2_000;
+
 /**
  * Stores snapshots as objects in a bucket, under `prefix/cluster/group/node/store/index-term-nonce`. The tag is that
  * key without the prefix. The constructor sends no request, so an unreachable bucket shows at the first call.
@@ -116,8 +119,8 @@ export class S3Snapshots implements SnapshotStore {
       }
       const key = this.#key(tag);
       if (this.#creating.has(key)) throw new InvalidArgumentError(`${this.#bucket.location(key)} is being written`);
-      await this.#abortUploads(key);
       await this.#bucket.delete(key);
+      await this.#abortUploads(key);
     });
   }
 
@@ -173,7 +176,8 @@ export class S3Snapshots implements SnapshotStore {
       if ((await this.#bucket.head(key, { signal })) !== undefined) {
         throw new SnapshotExistsError(`snapshot ${this.#bucket.location(key)} already exists`);
       }
-      await this.#abortUploads(key);
+      // A leftover only costs space, and `delete` of this key aborts it too, and reports a failure.
+      await Promise.allSettled([this.#abortUploads(key, AbortSignal.timeout(CLEANUP_TIMEOUT_MS))]);
       this.#check(signal);
     } catch (error) {
       this.#creating.delete(key);
@@ -181,9 +185,9 @@ export class S3Snapshots implements SnapshotStore {
     }
   }
 
-  async #abortUploads(key: string): Promise<void> {
-    for await (const upload of this.#bucket.uploads(key))
-      if (upload.key === key) await this.#bucket.abortUpload(upload);
+  async #abortUploads(key: string, signal?: AbortSignal): Promise<void> {
+    for await (const upload of this.#bucket.uploads(key, { signal }))
+      if (upload.key === key) await this.#bucket.abortUpload(upload, { signal });
   }
 
   #check(signal?: AbortSignal): void {

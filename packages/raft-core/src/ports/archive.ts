@@ -13,6 +13,18 @@ export interface Archive {
   list(folder: string, signal?: AbortSignal): AsyncIterable<string>;
   /** A missing object is no error. */
   delete(name: string, signal?: AbortSignal): Promise<void>;
+  /**
+   * @internal Deletes what a crash has left of a `put`: each unfinished upload whose name matches, that began before
+   * one date, and has got no data since another. Dates are milliseconds since 1970.
+   */
+  abortUploads?(
+    abandoned: {
+      readonly matches: (name: string) => boolean;
+      readonly begunBefore: number;
+      readonly idleSince: number;
+    },
+    signal?: AbortSignal,
+  ): Promise<void>;
   /** Frees its connections. */
   close?(): void;
 }

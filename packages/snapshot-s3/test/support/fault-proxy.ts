@@ -177,7 +177,7 @@ function actionOf(method: string, key: string, query: URLSearchParams, headers: 
     case 'HEAD':
       return 'HeadObject';
     default:
-      if (key !== '') return 'GetObject';
+      if (key !== '') return query.has('uploadId') ? 'ListParts' : 'GetObject';
       return query.has('uploads') ? 'ListMultipartUploads' : 'ListObjectsV2';
   }
 }
