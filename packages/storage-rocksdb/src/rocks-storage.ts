@@ -18,6 +18,7 @@ import {
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { isRefusal, readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
+import { compactionFailure, CompactionMonitor } from './compaction-monitor.js';
 import type { SlotChange } from './files/hard-state-file.js';
 import { RocksSpaceGuard } from './files/space.js';
 import type { TornEnd } from './files/wal-check.js';
@@ -46,6 +47,7 @@ export class RocksStorage implements RaftStorage {
   readonly #groups: Map<GroupId, GroupLog>;
   readonly #space: SpaceKeeper;
   readonly #bounds: LowerBounds;
+  readonly #compactions: CompactionMonitor;
   #identity: StoreIdentity | undefined;
   /** The change in progress. There is at most one. */
   #change: Promise<void> | undefined;
@@ -60,6 +62,7 @@ export class RocksStorage implements RaftStorage {
     const guard = new RocksSpaceGuard(store.directory.root, options.reserveBytes);
     this.#space = new SpaceKeeper(store.database, guard, onFailure);
     this.#bounds = new LowerBounds(store.hardStates, store.groups, options.boundIntervalMs, onFailure);
+    this.#compactions = new CompactionMonitor(store.database, store.directory.database, onFailure);
   }
 
   /**
@@ -149,7 +152,8 @@ export class RocksStorage implements RaftStorage {
       bytes += storedBytes(log);
     }
     await this.checkSpace(bytes);
-    await rewriteFiles(database, (batch) => change(() => database.batch(batch)));
+    const isRewritten = await rewriteFiles(database, (batch) => change(() => database.batch(batch)));
+    if (!isRewritten) throw await compactionFailure(this.#store.directory.database);
   }
 
   noteCommit(group: GroupId, index: number): void {
@@ -250,6 +254,7 @@ export class RocksStorage implements RaftStorage {
   }
 
   async #close(): Promise<void> {
+    this.#compactions.stop();
     await this.#change?.catch(() => undefined);
     this.#bounds.cancel();
     try {
@@ -280,6 +285,7 @@ export class RocksStorage implements RaftStorage {
   #poison(cause: unknown): StorageFailedError {
     this.#bounds.stop();
     this.#space.stop();
+    this.#compactions.stop();
     this.#failure ??= new StorageFailedError(
       `${this.#path} has failed, and nothing more is written to it: ${errorMessage(cause)}. ` +
         `${adviceFor(cause)}, then start again.`,

@@ -33,15 +33,20 @@ export function storedBytes({ blocks }: GroupLog): number {
   return bytes;
 }
 
-/** Replaces RocksDB's log and all its tables by files without deleted values. */
-export async function rewriteFiles(database: Database, write: (batch: Operation[]) => Promise<void>): Promise<void> {
+/**
+ * Replaces RocksDB's log and all its tables by files without deleted values.
+ * @returns false if a flush or a compaction has failed, so that old files may remain.
+ */
+export async function rewriteFiles(database: Database, write: (batch: Operation[]) => Promise<void>): Promise<boolean> {
+  const { backgroundErrors } = database;
   await database.scansEnded();
   await write(SPAN);
   // The first pass may only move a table to another level.
   for (let pass = 0; pass < 2; pass++) {
     await database.compact(ALL_KEYS.gte, ALL_KEYS.lt);
-    // The binding drops the error of a compaction, but the next write gets it.
+    if (database.backgroundErrors > backgroundErrors) return false;
     await write(SPAN);
     await database.scansEnded();
   }
+  return true;
 }

@@ -135,7 +135,22 @@ export class Database {
     await Promise.all(this.#scans);
   }
 
-  /** Reclaims the space of deleted keys in the range, by rewriting the remaining data. */
+  /** How many flushes and compactions have failed since the open. No call reports their errors. */
+  get backgroundErrors(): number {
+    return this.#property('background-errors');
+  }
+
+  /** Whether RocksDB delays or blocks writes until its flushes and compactions have caught up. */
+  get isThrottled(): boolean {
+    return this.#property('actual-delayed-write-rate') > 0 || this.#property('is-write-stopped') > 0;
+  }
+
+  #property(name: string): number {
+    if (this.#closing !== undefined) throw new ClosedError('the database');
+    return Number(this.#handle.getProperty(`rocksdb.${name}`));
+  }
+
+  /** Reclaims the space of deleted keys in the range, by rewriting the rest. It resolves even if that fails. */
   compact(from: Buffer, to: Buffer): Promise<void> {
     return this.#run((done) => this.#handle.compactRange(from, to, done));
   }

@@ -33,4 +33,11 @@ export const ERASURE: readonly Mutant[] = [
     'blocks.first(0) >= state.firstIndex',
     'blocks.last(0) >= state.firstIndex',
   ),
+  mutantsOf('packages/storage-rocksdb/src')(
+    'an-erasure-ignores-a-failed-compaction',
+    ERASED,
+    'log/erase',
+    'database.backgroundErrors > backgroundErrors',
+    'database.backgroundErrors < backgroundErrors',
+  ),
 ];
