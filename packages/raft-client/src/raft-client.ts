@@ -595,6 +595,12 @@ export class RaftClient implements AsyncDisposable {
     return (await this.#toNode(request, endpoint, options)).erased === true;
   }
 
+  /** @internal For `raftctl can-stop`: see `StatusRequest.checkSnapshots`. */
+  async checkSnapshots(endpoint: string, options: CallerOptions = {}): Promise<NodeStatus> {
+    const request = { type: 'status', group: this.#options.group, checkSnapshots: true } as const;
+    return (await this.#toNode(request, endpoint, options)).status;
+  }
+
   /** @internal For `raftctl compact`: see `TakeSnapshotRequest.compact`. */
   async compactLog(endpoint: string, options: CallerOptions = {}): Promise<void> {
     await this.#toNode({ type: 'takeSnapshot', group: this.#options.group, compact: true }, endpoint, options);

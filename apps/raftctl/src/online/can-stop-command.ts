@@ -14,6 +14,7 @@ import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';
+import { missingSnapshots } from './missing-snapshots.js';
 import { requireResponse } from './nodes.js';
 import { withOtherGroups } from './other-groups.js';
 import { statusOf } from './service-status.js';
@@ -29,6 +30,7 @@ up. All groups are checked, unless --group names one. Nothing is reserved: stop 
 Those voters must also be connected to each other. One that is loading, or whose disk is full or hangs, does not count.
 While members change, the old and the new voters each need a majority. Of one or two voters, none can stop.
 While a node is not ready because of a migration, only such a node can stop.
+The node also checks that its snapshots exist. It cannot stop until it has replaced a missing one.
 
 Exit codes: 0 it can stop; 1 it cannot; 2 there is no such node.
 `;
@@ -49,7 +51,12 @@ async function findObstacle(call: OnlineCall, node: string): Promise<Obstacle | 
   const id = ids.includes(node) ? node : ids.find((each) => hostOfReplica(each) === hostOfReplica(node));
   if (id === undefined) throw new InvalidArgumentError(`there is no node ${node}: the nodes are ${ids.join(', ')}`);
   const obstacle = stopObstacle(found, id);
-  return obstacle && { ...obstacle, problems };
+  if (obstacle !== undefined) return { ...obstacle, problems };
+  const groups = quorums
+    .filter((quorum) => quorum.members.some((member) => member.id === id))
+    .map(({ group }) => group);
+  const reason = await missingSnapshots(call, found, id, groups);
+  return reason === undefined ? undefined : { reason, isPermanent: false };
 }
 
 /** The only endpoint may be restarting. */

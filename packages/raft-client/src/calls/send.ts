@@ -26,10 +26,11 @@ export function timeOutAttempt(call: Call): void {
 }
 
 /**
- * Whether an attempt may end before the deadline. Snapshots and service methods may take long, and gain nothing from a
- * retry. Session writes are resent only if the connection or the leader is lost.
+ * Whether an attempt may end before the deadline. Snapshots, their check and service methods may take long, and gain
+ * nothing from a retry. Session writes are resent only if the connection or the leader is lost.
  */
 function mayEndAttempt({ request, repeatable, session }: Call): boolean {
+  if (request.type === 'status' && request.checkSnapshots === true) return false;
   return repeatable && request.type !== 'takeSnapshot' && request.type !== 'invoke' && session === undefined;
 }
 

@@ -155,6 +155,8 @@ export interface QueryResponse {
 export interface StatusRequest {
   readonly type: 'status';
   readonly group: GroupId;
+  /** @internal The host first checks that the snapshots of all its groups exist. Older builds ignore it. */
+  readonly checkSnapshots?: boolean;
 }
 
 /**

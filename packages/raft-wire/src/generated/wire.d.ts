@@ -5373,6 +5373,12 @@ export namespace lol {
             group: string;
 
             /**
+             * Only for `raftctl can-stop`: the host first checks that the snapshots of its groups exist, and replaces missing
+             * ones. That takes up to 10 seconds.
+             */
+            checkSnapshots: boolean;
+
+            /**
              * Encodes the specified StatusRequest message. Does not implicitly {@link lol.v1.StatusRequest.verify|verify} messages.
              * @param message StatusRequest message or plain object to encode
              * @param [writer] Writer to encode to
@@ -5398,6 +5404,12 @@ export namespace lol {
 
                 /** StatusRequest group */
                 group?: (string|null);
+
+                /**
+                 * Only for `raftctl can-stop`: the host first checks that the snapshots of its groups exist, and replaces missing
+                 * ones. That takes up to 10 seconds.
+                 */
+                checkSnapshots?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -2325,12 +2325,14 @@ class lol_v1_QueryResponse {
 class lol_v1_StatusRequest {
   constructor(properties) {
     this.group = "";
+    this.checkSnapshots = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
     if ((v = m.group) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.checkSnapshots) != null && v !== false) w.uint32(16).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2340,6 +2342,7 @@ class lol_v1_StatusRequest {
       const tag = r.tag();
       switch (tag) {
         case 10: m.group = r.stringVerify(); break;
+        case 16: m.checkSnapshots = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -68,7 +68,7 @@ export function requestToProto(request: Request): RequestFields {
     case 'query':
       return { query: queryToProto(request) };
     case 'status':
-      return { status: { group } };
+      return { status: { group, checkSnapshots: request.checkSnapshots ?? null } };
     case 'watchStatus':
       return { watchStatus: { group, interval: checkInteger('interval', request.interval, 1, MAX_INT32) } };
     case 'takeSnapshot':
@@ -118,7 +118,10 @@ export function requestFromProto(m: RequestFields): Request {
     const { group, payload } = scalars(m.query);
     return { type: 'query', group: groupId(group), level: readLevel(m.query), payload: ownBytes(plainBytes(payload)) };
   }
-  if (m.status) return { type: 'status', group: groupId(scalars(m.status).group) };
+  if (m.status) {
+    const { group, checkSnapshots } = scalars(m.status);
+    return { type: 'status', group: groupId(group), ...(checkSnapshots && { checkSnapshots }) };
+  }
   if (m.watchStatus) {
     const { group, interval } = scalars(m.watchStatus);
     return { type: 'watchStatus', group: groupId(group), interval: inRange('an interval', interval, 1, MAX_INT32) };

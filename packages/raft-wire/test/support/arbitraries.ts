@@ -398,6 +398,7 @@ export const request: fc.Arbitrary<ServiceRequest | StreamRequest> = fc.oneof(
     payload,
   }),
   fc.record({ type: fc.constant('status' as const), group }),
+  fc.record({ type: fc.constant('status' as const), group, checkSnapshots: fc.constant(true) }),
   fc.record({ type: fc.constant('watchStatus' as const), group, interval: positiveInt32 }),
   fc.record({ type: fc.constant('takeSnapshot' as const), group }),
   fc.record({ type: fc.constant('readSnapshot' as const), group }),

@@ -47,6 +47,7 @@ export class Service {
   readonly #groups: () => ReadonlyMap<GroupId, RaftGroup>;
   /** Resolves with false if the storage does not support it. */
   readonly #eraseStorage: () => Promise<boolean>;
+  readonly #checkSnapshots: () => Promise<void>;
 
   constructor(
     group: (id: GroupId) => RaftGroup,
@@ -58,7 +59,9 @@ export class Service {
     condition: () => HostCondition,
     groups: () => ReadonlyMap<GroupId, RaftGroup>,
     eraseStorage: () => Promise<boolean>,
+    checkSnapshots: () => Promise<void>,
   ) {
+    this.#checkSnapshots = checkSnapshots;
     this.#eraseStorage = eraseStorage;
     this.#groups = groups;
     this.#condition = condition;
@@ -103,6 +106,8 @@ export class Service {
           .then((info) => ({ type: 'session', ...info }));
       }
       case 'status':
+        if (request.checkSnapshots === true)
+          return this.#checkSnapshots().then(() => this.#call({ type: 'status', group: request.group }, context));
         return Promise.resolve({ type: 'status', status: { ...group.status(), ...this.#condition() } });
       case 'changeMembership': {
         const { changes, expected, force, addReplica } = request;

@@ -56,9 +56,10 @@ import { type RemovalTimes, Revocations } from './revocations.js';
 import { CurrentMembers, type HostCheck } from './current-members.js';
 import { RecordedStart } from './start-history.js';
 import { Scheduler } from './scheduler.js';
+import { SnapshotAudit } from './snapshot-audit.js';
 import { waitFor } from '../wait-for.js';
 import { warnOfUnknownOptions } from '../../model/unknown-options.js';
-import { dateOf } from '../system-clock.js';
+import { dateOf, systemClock } from '../system-clock.js';
 import { detached } from '../../internal/detached.js';
 
 /** The restore sources of the groups that are not in the storage yet. */
@@ -94,6 +95,7 @@ export class RaftHost {
   readonly #storage: RaftStorage;
   readonly #replicas: ReplicaStorage;
   readonly #snapshots: SnapshotStore | undefined;
+  readonly #audit: SnapshotAudit | undefined;
   readonly #outbox: Outbox;
   readonly #requests: PeerRequests;
   readonly #forwarder: Forwarder | undefined;
@@ -130,6 +132,8 @@ export class RaftHost {
   #maxMessageBytes: number;
   #peersChanged = false;
   #hasSystemClock = false;
+  /** False with a custom clock: it may not advance, so a store that hangs would block the shutdown. */
+  #auditsSnapshots = false;
   #closing: Promise<void> | undefined;
   #shuttingDown: Promise<void> | undefined;
   #closed = false;
@@ -184,7 +188,7 @@ export class RaftHost {
       this.#forwarder = new Forwarder(options.forward, () => this.#limits, options.clock);
     this.failedChecks = () => failedChecks(options.problems);
     this.condition = () => {
-      const problems = [...this.failedChecks(), ...this.#outdatedMembers()];
+      const problems = [...this.failedChecks(), ...this.#outdatedMembers(), ...(this.#audit?.problems() ?? [])];
       const backup = this.backupStatus?.();
       return {
         date: dateOf(options.clock),
@@ -207,6 +211,7 @@ export class RaftHost {
         await storage.eraseCompacted?.((step) => this.#disk.exclusively(step));
         return storage.eraseCompacted !== undefined || !storage.capabilities.durable;
       },
+      async () => await this.#audit?.request(),
     );
     const handlers: DiskWriterHandlers = {
       onWritten: (group, write) => {
@@ -245,6 +250,8 @@ export class RaftHost {
     const services = this.#services(options);
     this.#groups = new HostGroups({ options, services, storage: replicas, disk: this.#disk, build }, stored);
     this.#revocations = new Revocations(this.#groups.drivers, options.groups.keys());
+    const { clock, snapshots: store } = options;
+    this.#audit = store && new SnapshotAudit({ clock, store, events: this.events, drivers: this.#groups.drivers });
     this.#members = new CurrentMembers(this.id, this.#groups.drivers, this.#revocations);
     this.#found = new FoundMembers(options.clock, this.#groups.running, options.transport);
     this.events.on('groupChanged', ({ group, change }) => {
@@ -281,6 +288,8 @@ export class RaftHost {
       host = new RaftHost(options, stored, replicas, cluster, build, start);
       await host.#begin(stored, options.services);
       host.#hasSystemClock = input.clock === undefined;
+      host.#auditsSnapshots = host.#hasSystemClock || input.clock === systemClock();
+      if (host.#auditsSnapshots) host.#audit?.start();
       await host.#awaitListening();
       return host;
     } catch (error) {
@@ -781,7 +790,8 @@ export class RaftHost {
   /**
    * Transfers leadership, so that the other nodes need not wait for an election timeout, and closes. A leader first
    * has its last writes compared. Each of the two steps takes at most its group's `electionTimeoutMin`. A replica
-   * that serves results which others lack also takes a snapshot. Before that, a declared app's handlers may finish.
+   * that serves results which others lack also takes a snapshot, and so does one whose snapshot is missing. Before
+   * that, a declared app's handlers may finish.
    */
   shutdown(): Promise<void> {
     // If the host is already closing, return that promise.
@@ -790,7 +800,9 @@ export class RaftHost {
   }
 
   async #handOverAndClose(): Promise<void> {
+    const audited = this.#auditsSnapshots ? this.#audit?.beforeShutdown() : undefined;
     await this.#handOver('stop');
+    await audited;
     await this.close();
   }
 
@@ -828,6 +840,7 @@ export class RaftHost {
   async #close(): Promise<void> {
     this.#groups.close();
     this.#closed = true;
+    this.#audit?.stop();
     this.#found.close();
     this.#requests.close();
     this.#scheduler.close();

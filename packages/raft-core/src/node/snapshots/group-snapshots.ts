@@ -299,6 +299,12 @@ export class GroupSnapshots {
     await Promise.allSettled([this.#creator.take()]);
   }
 
+  /** Stores the state again, because the recorded snapshot is missing. A failure is reported, and retried. */
+  async replace(): Promise<void> {
+    this.#creator.replace();
+    await Promise.allSettled([this.#creator.take()]);
+  }
+
   /** The next snapshot or checkpoint is taken at once, and drops all entries up to it, or at least up to `index`. */
   dropTrailing(index = Infinity): void {
     const { exported } = this.#deps.consensus.state;

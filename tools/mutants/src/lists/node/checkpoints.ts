@@ -174,4 +174,11 @@ export const CHECKPOINTS: readonly Mutant[] = [
     'MAX_FULL_BACKOFF = 800',
   ),
   one('the-throttle-never-ends', MINORITY, THROTTLE, 'begunAt < options.electionTimeoutMax', 'begunAt < 0'),
+  mutantsOf('packages/raft-core/src/node')(
+    'a-missing-snapshot-stays-missing',
+    'a missing snapshot is replaced',
+    'host/snapshot-audit',
+    'this.#missing.set(group, tag);',
+    'this.#missing.delete(group);',
+  ),
 ];
