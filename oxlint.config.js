@@ -122,6 +122,7 @@ export default {
       files: ['{packages,apps}/*/src/**/*.ts'],
       rules: {
         'lol/no-byte-slice': 'error',
+        'lol/no-handle-sync': 'error',
         'lol/no-message-match': 'error',
         'no-restricted-imports': ['error', { paths: systemRenames }],
         'no-restricted-properties': ['error', { property: 'consensusState', message: 'Use a getter of RaftGroup.' }],

@@ -313,6 +313,21 @@ const noByteSlice = {
   },
 };
 
+/** Forbids `sync` and `datasync` of a `FileHandle`, which throw under Yarn's Plug'n'Play. */
+const noHandleSync = {
+  meta: {
+    type: 'problem',
+    schema: [],
+    messages: { sync: "Use storage-kit's syncHandle(): under Yarn's Plug'n'Play, this method throws." },
+  },
+  create: (context) => ({
+    'MemberExpression[computed=false][property.type="Identifier"][property.name=/^(data)?sync$/]'(node) {
+      if (typeOfObject(context.filename, node).getProperty('datasync') !== undefined)
+        context.report({ node, messageId: 'sync' });
+    },
+  }),
+};
+
 /** Its options are `{ selector, message }`, one for each forbidden kind of node. */
 const noRestrictedSyntax = {
   meta: { type: 'problem', schema: false },
@@ -367,6 +382,7 @@ export default {
     layering,
     'no-cycle': noCycle,
     'no-byte-slice': noByteSlice,
+    'no-handle-sync': noHandleSync,
     'no-message-match': noMessageMatch,
     'no-restricted-syntax': noRestrictedSyntax,
     'comment-length': commentLength,

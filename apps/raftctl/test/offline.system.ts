@@ -345,7 +345,7 @@ for (const storage of STORAGE_NAMES)
         const { open } = fs;
         fs.open = async (file, ...rest) => {
           const handle = await open(file, ...rest);
-          if (file === backups) handle.sync = () => Promise.reject(new Error('EIO'));
+          if (file === backups) handle.sync = () => Promise.reject(Object.assign(new Error('EIO'), { code: 'EIO' }));
           return handle;
         };
         syncBuiltinESMExports();

@@ -4,6 +4,7 @@ import { type BackupContents, encodeBackup, errorMessage } from '@lolraft/app/in
 import { InvalidArgumentError, RaftError } from '@lolraft/raft-core';
 import { checkOptionNames, REQUIRED } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
+import { syncHandle } from '@lolraft/storage-kit/internal';
 import { Connection } from './sql/binding.js';
 import { loadBinding } from './sql/load-binding.js';
 import { isDamage } from './sql/errors.js';
@@ -61,7 +62,7 @@ async function writeNewFile(file: string, bytes: AsyncIterable<Uint8Array>): Pro
   const handle = await open(file, 'wx', 0o600);
   try {
     await writeFile(handle, bytes);
-    await handle.sync();
+    await syncHandle(handle);
     await syncDirectory(path.dirname(file));
   } catch (error) {
     await rm(file);

@@ -4,7 +4,7 @@ import { freeBytes, syncDirectory } from '@lolraft/storage-kit';
 import { rename } from '@lolraft/storage-kit/internal';
 
 /** The part of a file handle that is used here. */
-export type File = Pick<FileHandle, 'read' | 'write' | 'stat' | 'truncate' | 'datasync' | 'sync' | 'close'>;
+export type File = Pick<FileHandle, 'fd' | 'read' | 'write' | 'stat' | 'truncate' | 'datasync' | 'sync' | 'close'>;
 
 /** All system calls of this package, so that tests can inject an error or a crash at each. */
 export interface FileSystem {

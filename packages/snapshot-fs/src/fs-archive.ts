@@ -12,7 +12,7 @@ import {
 } from '@lolraft/raft-core';
 import { linkSignal, raceAbort, Semaphore, TimeSlicer } from '@lolraft/raft-core/internal';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
-import { rename } from '@lolraft/storage-kit/internal';
+import { rename, syncHandle } from '@lolraft/storage-kit/internal';
 import { failure } from './failures.js';
 import { READ } from './file-system.js';
 import { type GroupAccess, groupAccessOf, inheritedAccessOf, lacksAccess, share } from './group-access.js';
@@ -64,10 +64,10 @@ export class FsArchive implements Archive {
       for await (const chunk of bytes) {
         await call(() => handle.appendFile(chunk));
         if ((unsynced += chunk.length) < SYNC_BYTES) continue;
-        await call(() => handle.datasync());
+        await call(() => syncHandle(handle, 'datasync'));
         unsynced = 0;
       }
-      await call(() => handle.sync().then(() => rename(partial, file)));
+      await call(() => syncHandle(handle).then(() => rename(partial, file)));
       await call(() => syncDirectory(path.dirname(file)));
     } finally {
       const cleanUp = this.#call('a write', file, () => close(opening).finally(() => rm(partial, { force: true })));

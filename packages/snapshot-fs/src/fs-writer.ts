@@ -9,6 +9,7 @@ import {
 } from '@lolraft/raft-core';
 import { combineCrc32c, copyBytes } from '@lolraft/raft-core/internal';
 import { errorCode } from '@lolraft/storage-kit';
+import { syncHandle } from '@lolraft/storage-kit/internal';
 import { failure } from './failures.js';
 import { BLOCK_BYTES, checksumOf, readFully, writeFully } from './file-bytes.js';
 import { CREATE, type File, type FileSystem } from './file-system.js';
@@ -126,7 +127,7 @@ export class FsWriter implements SnapshotWriter {
       await this.#flush();
       const saved = { tag: copyBytes(tag), size: this.#written, checksum: this.#checksum };
       await writeFully(this.#file, encodeHeader({ complete: true, ...saved }), 0);
-      await this.#file.sync();
+      await syncHandle(this.#file);
       await this.#file.close();
       this.#deps.check();
       await fs.rename(files.partial, files.committed);
@@ -174,7 +175,7 @@ export class FsWriter implements SnapshotWriter {
 
   async #saveProgress(): Promise<void> {
     const { fs, files, reserve, checkpointBytes } = this.#deps;
-    await this.#file.datasync();
+    await syncHandle(this.#file, 'datasync');
     await this.#writeHeader();
     await checkSpace(fs, files.directory, reserve, checkpointBytes);
   }

@@ -1,6 +1,7 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import path from 'node:path';
 import { rename } from './rename.js';
+import { syncHandle } from './sync-handle.js';
 
 /** Opens a file, as `open` of `node:fs/promises` does. A caller may add retries. */
 export type OpenFile = (file: string, flags: string) => Promise<FileHandle>;
@@ -11,7 +12,7 @@ export async function syncDirectory(directory: string, openFile: OpenFile = open
   if (process.platform === 'win32') return;
   const handle = await openFile(directory, 'r');
   try {
-    await handle.sync();
+    await syncHandle(handle);
   } finally {
     await handle.close();
   }
@@ -21,7 +22,18 @@ export async function syncDirectory(directory: string, openFile: OpenFile = open
 export async function syncFile(file: string): Promise<void> {
   const handle = await open(file, 'r+');
   try {
-    await handle.datasync();
+    await syncHandle(handle, 'datasync');
+  } finally {
+    await handle.close();
+  }
+}
+
+/** Writes a small file in place, and makes its content durable. Its name needs `syncDirectory`. */
+export async function writeSyncedFile(file: string, content: string, mode?: number): Promise<void> {
+  const handle = await open(file, 'w', mode);
+  try {
+    await handle.writeFile(content);
+    await syncHandle(handle);
   } finally {
     await handle.close();
   }
@@ -33,7 +45,7 @@ export async function replaceFile(file: string, content: Uint8Array, openFile: O
   const handle = await openFile(tempFile, 'w');
   try {
     await handle.writeFile(content);
-    await handle.sync();
+    await syncHandle(handle);
   } finally {
     await handle.close();
   }

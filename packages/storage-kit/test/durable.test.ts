@@ -4,6 +4,7 @@ import path from 'node:path';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { type OpenFile, replaceFile, syncDirectory } from '../src/index.js';
+import { syncHandle } from '../src/sync-handle.js';
 
 describe('durable file operations', () => {
   const { platform } = process;
@@ -35,6 +36,24 @@ describe('durable file operations', () => {
       { name: folder, content: 'new' },
     ]);
     expect(await readdir(folder)).to.deep.equal(['file']);
+  });
+
+  it('syncs a handle of Yarn by its descriptor, and never repeats a sync that the system has failed', async () => {
+    await using file = await open(path.join(folder, 'file'), 'w');
+    const failing = (error: Error, fd = file.fd) => ({
+      fd,
+      sync: () => Promise.reject(error),
+      datasync: () => Promise.reject(error),
+    });
+    const missing = new Error('Method not implemented.');
+    const failed = Object.assign(new Error('i/o error'), { code: 'EIO' });
+    for (const method of ['sync', 'datasync'] as const) {
+      await syncHandle(failing(missing), method);
+      // No file has this descriptor, which shows the system call.
+      const error = await syncHandle(failing(missing, 2 ** 30), method).catch((each: unknown) => each);
+      expect(error).to.include({ code: 'EBADF', syscall: `f${method}` });
+      expect(await syncHandle(failing(failed), method).catch((each: unknown) => each)).to.equal(failed);
+    }
   });
 
   it('syncDirectory opens nothing on Windows', async () => {

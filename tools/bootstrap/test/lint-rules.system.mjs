@@ -51,6 +51,7 @@ describe('lint rules', () => {
   const properties = 'no-restricted-properties';
   const syntax = 'lol/no-restricted-syntax';
   const bytes = 'lol/no-byte-slice';
+  const handle = `import type { FileHandle } from 'node:fs/promises';\n`;
   const ok = undefined;
 
   const cases = {
@@ -58,6 +59,11 @@ describe('lint rules', () => {
       ['sharding/src', 'export const f = (group: { consensusState: 1 }) => group.consensusState;', properties],
       ['sharding/src', 'export const f = ({ consensusState }: { consensusState: 1 }) => consensusState;', properties],
       ['sharding/test', 'export const f = (group: { consensusState: 1 }) => group.consensusState;', ok],
+    ],
+    'syncs of files': [
+      ['cli/src', `${handle}export const f = (file: FileHandle) => file.sync();`, 'lol/no-handle-sync'],
+      ['cli/src', `${handle}export const f = (file?: FileHandle) => file?.datasync();`, 'lol/no-handle-sync'],
+      ['cli/src', 'export const f = (checkpoint: { sync(): number }) => checkpoint.sync();', ok],
     ],
     'the text of messages': [
       ['cli/src', `export const f = (error: Error) => error.message.includes('lost');`, 'lol/no-message-match'],

@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs';
+import { cpSync, existsSync } from 'node:fs';
 import { freePort } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
@@ -35,7 +35,9 @@ async function expectWorkingNode(project: Project): Promise<void> {
     process.stdout.write(String((await node.write(21)).value));
     await node.close();`,
   );
-  expect(await project.sh('node node.mjs')).to.equal('42');
+  // Plug'n'Play has no node_modules, so Yarn must start the program.
+  const command = existsSync(project.path('.pnp.cjs')) ? 'yarn node' : 'node';
+  expect(await project.sh(`${command} node.mjs`)).to.equal('42');
 }
 
 describe('package managers', () => {
@@ -106,7 +108,6 @@ describe('package managers', () => {
           await project.sh(/^ {2}(npm install .+)$/m.exec(printed)?.[1] ?? 'false');
         } else {
           project.addToManifest(JSON.parse(/^\{$[\s\S]*^\}$/m.exec(printed)?.[0] ?? '') as object);
-          if (manager.name === 'Yarn 4') await project.sh('yarn config set nodeLinker node-modules');
           await project.sh(`${manager.command} install`);
         }
         await expectWorkingNode(project);

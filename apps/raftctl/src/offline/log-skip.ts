@@ -16,6 +16,7 @@ import {
 } from '@lolraft/raft-core';
 import { decodeCheck } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
+import { syncHandle } from '@lolraft/storage-kit/internal';
 import type { Call } from '../command.js';
 import { kindName } from './kinds.js';
 import { commandIn, payloadOf } from './log-dump.js';
@@ -195,7 +196,7 @@ async function writeBackup(file: string, bytes: Uint8Array): Promise<void> {
     const handle = await open(file, isResumed ? 'r+' : 'wx');
     try {
       await handle.writeFile(bytes);
-      await handle.sync();
+      await syncHandle(handle);
     } finally {
       await handle.close();
     }

@@ -5,7 +5,7 @@ import { CorruptionError, InvalidArgumentError, type SnapshotPart } from '@lolra
 import { openResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import { LocalFileError } from '../client/local-file-error.js';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
-import { lacksHardLinks, rename } from '@lolraft/storage-kit/internal';
+import { lacksHardLinks, rename, syncHandle } from '@lolraft/storage-kit/internal';
 import type { StateCounts, StateReader } from './app-backup.js';
 import { withFileError, readFile } from './read-file.js';
 import { statIfExists, streamTarget, type StreamTarget, resolveLinks } from './stream-target.js';
@@ -120,7 +120,7 @@ async function writeParts(
       last = part;
       onProgress(received, part.size);
     }
-    await withFileError(context, handle.sync());
+    await withFileError(context, syncHandle(handle));
   } finally {
     await handle.close();
   }

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { lstat, mkdir, readdir, readFile, readlink, realpath, rm, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, readdir, readFile, readlink, realpath, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { LocalFileError } from '../client/local-file-error.js';
 import { InvalidArgumentError, type RaftError, type RaftHost, StoreRefusedError } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
-import { rename } from '@lolraft/storage-kit/internal';
+import { rename, writeSyncedFile } from '@lolraft/storage-kit/internal';
 import type { Logger } from 'pino';
 import { checkSeatIsLost } from './lost-seat.js';
 import { readSecrets } from '../serve/security.js';
@@ -43,7 +43,7 @@ export async function replaceOldCopy<S extends Settings>(
     const plan: Plan = { join: [...new Set(others.flat())] };
     const aside = freeName(directory);
     undo = () => rm(path.join(directory, PLAN), { force: true });
-    await writeFile(path.join(directory, PLAN), JSON.stringify(plan), { flush: true });
+    await writeSyncedFile(path.join(directory, PLAN), JSON.stringify(plan));
     await syncDirectory(directory);
     await dropPlans(directory);
     await rename(directory, aside);

@@ -1,10 +1,11 @@
 // The id of a restored cluster, or of one from `raftctl init`, does not show its name. So its folders record it.
 // A second line has the token, if the cluster has one.
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { RaftError } from '@lolraft/raft-core';
 import { errorMessage, type StartFacts } from '@lolraft/raft-core/internal';
 import { errorCode } from '@lolraft/storage-kit';
+import { writeSyncedFile } from '@lolraft/storage-kit/internal';
 
 const FILE = 'cluster-name';
 
@@ -23,7 +24,7 @@ export async function readStoredName(folder: string): Promise<Pick<StartFacts, '
 /** Call it before a new folder gets its first data. @throws {RaftError} */
 export async function writeStoredName(folder: string, name: string, token: string | undefined): Promise<void> {
   const file = path.join(folder, FILE);
-  await writeFile(file, token === undefined ? `${name}\n` : `${name}\n${token}\n`, { flush: true, mode: 0o600 }).catch(
+  await writeSyncedFile(file, token === undefined ? `${name}\n` : `${name}\n${token}\n`, 0o600).catch(
     (error: unknown) => {
       throw failure(file, error);
     },

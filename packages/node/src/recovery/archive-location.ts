@@ -1,9 +1,10 @@
 // A data directory names its archive, because a recovery from that directory has none of the node's options.
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Archive } from '@lolraft/raft-core';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import { errorCode } from '@lolraft/storage-kit';
+import { writeSyncedFile } from '@lolraft/storage-kit/internal';
 import type { Log } from '../log/log.js';
 
 const FILE = 'archive-location';
@@ -21,7 +22,7 @@ export async function recordArchiveLocation(
   try {
     if (typeof location !== 'string') await rm(file, { force: true });
     else if (location !== (await readArchiveLocation(dataDirectory)))
-      await writeFile(file, `${location}\n`, { flush: true, mode: 0o600 });
+      await writeSyncedFile(file, `${location}\n`, 0o600);
   } catch (err) {
     log.warn({ err }, `${file} cannot be written, so a recovery from this directory needs --archive`);
   }

@@ -15,7 +15,7 @@ export function watched(base: FileSystem, before: (call: SystemCall) => void | P
       return call(...args);
     };
   const watchFile = (file: File, path: string): File => {
-    const handle: Record<string, unknown> = {};
+    const handle: Record<string, unknown> = { fd: file.fd };
     for (const name of ['read', 'write', 'stat', 'truncate', 'datasync', 'sync'] as const) {
       const call = (...args: unknown[]): Promise<unknown> =>
         (file[name] as (...args: unknown[]) => Promise<unknown>)(...args);

@@ -2,7 +2,14 @@ import { open, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import type { CorruptionError } from '@lolraft/raft-core';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
-import { checkEmpty, checkNoConversion, damage, listDirectory, resolveDirectory } from '@lolraft/storage-kit/internal';
+import {
+  checkEmpty,
+  checkNoConversion,
+  damage,
+  listDirectory,
+  resolveDirectory,
+  syncHandle,
+} from '@lolraft/storage-kit/internal';
 
 const STORE_FILE = 'STORE';
 const HARD_STATE_FILE = 'hardstate';
@@ -58,7 +65,7 @@ export class DataDirectory {
   async beginFormatting(): Promise<void> {
     const handle = await open(this.#marker, 'a');
     try {
-      await handle.sync();
+      await syncHandle(handle);
     } finally {
       await handle.close();
     }

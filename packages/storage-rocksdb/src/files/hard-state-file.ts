@@ -1,7 +1,7 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import { crc32c, StorageFormatError, type GroupId, type HardState, type StoreId } from '@lolraft/raft-core';
 import { invariant } from '@lolraft/raft-core/internal';
-import { damage, mixed } from '@lolraft/storage-kit/internal';
+import { damage, mixed, syncHandle } from '@lolraft/storage-kit/internal';
 import type { LogPosition } from '../log/group-log.js';
 import { countOpening, encodeOpenings, HEADER_PAGES, OPEN_COUNT_OFFSET, PAGE_BYTES } from './openings.js';
 import { readUpTo, writeFully } from './positioned.js';
@@ -66,7 +66,7 @@ export class HardStateFile {
         pages.set(openings, page * PAGE_BYTES + OPEN_COUNT_OFFSET);
       }
       await writeFully(handle, pages, 0);
-      await handle.datasync();
+      await syncHandle(handle, 'datasync');
     } finally {
       await handle.close();
     }
@@ -164,7 +164,7 @@ export class HardStateFile {
           slotNumbers.slice(at, at + PARALLEL_WRITES).map((slotNumber) => this.#writeCopy(slotNumber, copy)),
         );
       }
-      await this.#handle.datasync();
+      await syncHandle(this.#handle, 'datasync');
     }
   }
 
@@ -181,7 +181,7 @@ export class HardStateFile {
     const growth = Math.min(Math.max(slotNumber, FIRST_CAPACITY), MAX_GROWTH);
     // Real zeros, not a hole: a later write must need no space.
     await writeFully(this.#handle, Buffer.alloc(2 * growth * PAGE_BYTES), (HEADER_PAGES + 2 * slotNumber) * PAGE_BYTES);
-    await this.#handle.datasync();
+    await syncHandle(this.#handle, 'datasync');
     for (let i = 0; i < growth; i++) this.#slots.push(undefined);
     return slotNumber;
   }

@@ -1,5 +1,6 @@
 import { open, readFile, type FileHandle } from 'node:fs/promises';
 import { crc32c } from '@lolraft/raft-core';
+import { syncHandle } from '@lolraft/storage-kit/internal';
 import { readUpTo, writeFully } from './positioned.js';
 
 /** The unit that a disk writes or loses at once. Two copies never share a page. */
@@ -20,7 +21,7 @@ export async function countOpening(hardStates: FileHandle): Promise<number> {
   const fields = encodeOpenings(opened, await currentBoot());
   for (let page = 0; page < HEADER_PAGES; page++) {
     await writeFully(hardStates, fields, page * PAGE_BYTES + OPEN_COUNT_OFFSET);
-    await hardStates.datasync();
+    await syncHandle(hardStates, 'datasync');
   }
   return opened;
 }

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { EntryBatch } from '@lolraft/raft-core';
 import { invariant } from '@lolraft/raft-core/internal';
 import { isDiskFull } from '@lolraft/storage-kit';
-import { syncDirectory } from '@lolraft/storage-kit/internal';
+import { syncDirectory, syncHandle } from '@lolraft/storage-kit/internal';
 import type { Failure } from '../failure.js';
 import { PREAMBLE_BYTES, type SegmentFolder } from '../files/segment-folder.js';
 import { SyncedFile } from '../files/synced-file.js';
@@ -109,7 +109,7 @@ export class SegmentedLog {
     const handle = await open(path, 'r+');
     try {
       await handle.truncate(end.offset);
-      await handle.sync();
+      await syncHandle(handle);
     } finally {
       await handle.close();
     }

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { ClosedError, CorruptionError, crc32c, OverloadedError, type RaftError } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { isOutOfDescriptors } from '@lolraft/storage-kit';
+import { syncHandle } from '@lolraft/storage-kit/internal';
 import { copyInto } from '../tree/bytes.js';
 import { closeDescriptor, descriptorOf } from './descriptors.js';
 
@@ -116,7 +117,7 @@ export class Segment {
     // A shared descriptor could be closed during the call.
     const file = await open(this.path, 'r+');
     try {
-      await file.datasync();
+      await syncHandle(file, 'datasync');
     } finally {
       await file.close();
     }

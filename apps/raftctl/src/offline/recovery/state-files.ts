@@ -4,6 +4,7 @@ import path from 'node:path';
 import { RESERVED_NAMES_FOLDER } from '@lolraft/node/internal';
 import { CorruptionError, type SnapshotStore } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
+import { syncHandle } from '@lolraft/storage-kit/internal';
 import { findFileProblems, readCheckpointHeader, STATE_FOLDER } from '../checkpoint-files.js';
 import { shownGroup } from '../replicas.js';
 import type { MissingEntries, SurvivingGroup } from './survivor.js';
@@ -74,7 +75,7 @@ async function copyDurably(from: string, to: string): Promise<void> {
     const file = await open(to, 'r+');
     try {
       await file.chmod(found.mode & 0o777);
-      await file.sync();
+      await syncHandle(file);
     } finally {
       await file.close();
     }

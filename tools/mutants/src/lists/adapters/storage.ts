@@ -65,15 +65,15 @@ export const ROCKSDB: readonly Mutant[] = [
     'the-hard-state-is-not-synced',
     'rule 1, D2',
     'files/hard-state-file',
-    'slotNumber, copy)),\n        );\n      }\n      await this.#handle.datasync();\n    ',
+    "slotNumber, copy)),\n        );\n      }\n      await syncHandle(this.#handle, 'datasync');\n    ",
     'slotNumber, copy)),\n        );\n      }\n    ',
   ),
   rocks(
     'both-copies-of-a-hard-state-at-once',
     'rule 1, E1: a torn write loses the vote',
     'files/hard-state-file',
-    'slotNumber, copy)),\n        );\n      }\n      await this.#handle.datasync();\n    }',
-    'slotNumber, copy)),\n        );\n      }\n      if (copy === 1) await this.#handle.datasync();\n    }',
+    "slotNumber, copy)),\n        );\n      }\n      await syncHandle(this.#handle, 'datasync');\n    }",
+    "slotNumber, copy)),\n        );\n      }\n      if (copy === 1) await syncHandle(this.#handle, 'datasync');\n    }",
   ),
   rocks(
     'a-hard-state-is-written-once',
