@@ -1,4 +1,11 @@
-import { nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from '@lolraft/cli/backup/internal';
+import {
+  checkNodeFlags,
+  groupSource,
+  type NodeFlags,
+  saveSnapshot,
+  showSnapshot,
+  WAIT_MS,
+} from '@lolraft/cli/backup/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
 import { ShardClient } from '@lolraft/sharding';
 import { requestBackup, openShardState, saveBackup } from '@lolraft/sharding/internal';
@@ -31,13 +38,14 @@ function oneGroupOnly(): InvalidArgumentError {
   );
 }
 
-type SaveCall = OnlineCall<{ readonly node?: string; readonly force?: true }>;
+type SaveCall = OnlineCall<NodeFlags & { readonly force?: true }>;
 
 export async function save(call: SaveCall, file: string): Promise<number> {
   const { client, connection, namedGroup, options } = call;
+  checkNodeFlags(options);
   const saving = { ...call, program: 'raftctl', timeout: call.namedTimeout ?? WAIT_MS };
   const saveGroup = async (readState: typeof countBytes): Promise<number> =>
-    saveSnapshot(saving, file, { client, node: await nodeOf(client, options) }, readState);
+    saveSnapshot(saving, file, await groupSource(client, connection, options), readState);
   if (namedGroup !== undefined) return saveGroup(countBytes);
   const target = options.node === undefined ? connection : { ...connection, endpoints: [options.node] };
   if (!(await hasShards(target))) {

@@ -9,6 +9,7 @@ export function snapshotCommand(calls: Calls): Command {
     .description('take a snapshot, verify it, and save it to a file that a new cluster can start from')
     .argument('<file>', 'a file, pipe or device, or - for standard output')
     .option('--node <address>', 'the node (default: the leader)')
+    .option('--stale', 'with --node: save what that node has, even if it lacks acknowledged writes')
     .option('--force', 'replace the file if it exists')
     .action(
       calls.online(

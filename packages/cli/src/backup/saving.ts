@@ -1,21 +1,59 @@
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { warnIfNotLocal } from '@lolraft/node/internal';
+import type { Connection } from '../client/connection.js';
 import { EXIT } from '../client/exit.js';
 import { table } from '../client/table.js';
 import { processTerminal, type Terminal } from '../client/terminal.js';
 import type { RaftClient } from '@lolraft/raft-client';
 import { isBeginning, phaseOf, requestStatus } from '@lolraft/raft-client/internal';
-import type { SnapshotPart } from '@lolraft/raft-core';
+import { InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { SnapshotCollector, SnapshotCollectorOptions, StateReader } from './app-backup.js';
+import { catchUp, mayBeStale } from './catch-up.js';
 import { inspectFile, saveFile } from './snapshot-file.js';
 import { folderOf, STANDARD_OUTPUT } from './stream-target.js';
 
 /** The node that was named, or else one that has all acknowledged writes: the leader, if it can be dialled. */
 export async function nodeOf(client: RaftClient, { node }: { readonly node?: string }): Promise<string> {
   return node ?? (await client.upToDateNode());
+}
+
+/** The flags of `snapshot save` that choose its node. */
+export interface NodeFlags {
+  readonly node?: string;
+  readonly stale?: true;
+}
+
+/** @throws {InvalidArgumentError} */
+export function checkNodeFlags({ node, stale }: NodeFlags): void {
+  if (stale === true && node === undefined)
+    throw new InvalidArgumentError('--stale needs --node: name the node with the highest applied index');
+}
+
+/** The node from which one group is saved. */
+export interface GroupSource {
+  readonly client: RaftClient;
+  readonly node: string;
+  /** Has the node take a snapshot, and streams the parts. @throws {RaftError} from the iteration. */
+  readonly read: SnapshotCollector;
+}
+
+/** Unless `stale` is set, the snapshot has all writes that were acknowledged before `read`. @throws {RaftError} */
+export async function groupSource(client: RaftClient, connection: Connection, flags: NodeFlags): Promise<GroupSource> {
+  const node = await nodeOf(client, flags);
+  async function* caughtUp(options: SnapshotCollectorOptions): AsyncGenerator<SnapshotPart, void, undefined> {
+    await awaitState(client, node, options);
+    const index = await catchUp(connection, node, options);
+    for await (const part of freshSnapshot(client, node, options)) {
+      // The node may have restarted meanwhile.
+      if (part.index < index) throw mayBeStale(node, `its snapshot has only ${part.index} of ${index} entries`);
+      yield part;
+    }
+  }
+  const needsLeader = flags.node !== undefined && flags.stale !== true;
+  return { client, node, read: needsLeader ? caughtUp : (options) => freshSnapshot(client, node, options) };
 }
 
 /** Shows the download progress on a terminal. */
@@ -91,14 +129,14 @@ export class Interruption implements Disposable {
 /** One call of `snapshot save` or `snapshot info`. */
 interface SnapshotCall {
   readonly terminal: Terminal;
-  readonly options: { readonly json?: true; readonly force?: true };
+  readonly options: { readonly json?: true; readonly force?: true; readonly stale?: true };
 }
 
 /** Runs `snapshot save`. @param source A node of one group, or the collector of all shards. */
 export async function saveSnapshot(
   { program, terminal, options, timeout }: SnapshotCall & { readonly program: string; readonly timeout: number },
   file: string,
-  source: { readonly client: RaftClient; readonly node: string } | SnapshotCollector,
+  source: GroupSource | SnapshotCollector,
   readState: StateReader,
 ): Promise<number> {
   warnIfNotLocal(file, 'snapshot save', (text) => terminal.note(`${program}: warning: ${text}`));
@@ -110,12 +148,11 @@ export async function saveSnapshot(
     onDivergence: (text) => terminal.note(`${program}: warning: this backup may have a wrong state: ${text}`),
   };
   const isGroup = 'node' in source;
-  const parts = isGroup
-    ? freshSnapshot(source.client, source.node, collecting)
-    : source({ ...collecting, folder: await folderOf(file) });
+  const parts = isGroup ? source.read(collecting) : source({ ...collecting, folder: await folderOf(file) });
   // The total size of shards is not known in advance.
   const saving = saveFile(file, parts, readState, options.force === true, isGroup ? progress : () => undefined);
   const saved = await saving.finally(() => terminal.progress(undefined));
+  if (options.stale === true) terminal.note(`${program}: warning: with --stale, the file may lack acknowledged writes`);
   const json = JSON.stringify({ node: isGroup ? source.node : undefined, ...saved });
   const line = options.json === true ? json : `${file}: index ${saved.index}, ${saved.size} bytes`;
   // Keep the summary out of standard output if the snapshot goes there.

@@ -11,7 +11,7 @@ import { Command } from 'commander';
 import type { NodeApp } from '../serve/node-app.js';
 import type { AppBackup, ImportedBackup } from './app-backup.js';
 import { importFile } from './import-file.js';
-import { nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from './saving.js';
+import { checkNodeFlags, groupSource, nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from './saving.js';
 
 type Program = Pick<NodeApp, 'name' | 'variables'>;
 
@@ -79,6 +79,7 @@ function now(program: Program): Command {
 
 interface SaveOptions extends NodeOptions {
   readonly force?: true;
+  readonly stale?: true;
 }
 
 function save(program: Program, backup: AppBackup): Command {
@@ -88,9 +89,11 @@ function save(program: Program, backup: AppBackup): Command {
     'take a snapshot, verify it, and save it to a file that a new cluster can start from',
   )
     .argument('<file>', 'a file, pipe or device, or - for standard output')
+    .option('--stale', 'with --node: save what that node has, even if it lacks acknowledged writes')
     .option('--force', 'replace the file if it exists')
     .action(async (file: string, options: SaveOptions, command: Command) => {
       await runCommand(program.name, options.json === true, async () => {
+        checkNodeFlags(options);
         const connection = connectionOf(options);
         const call = { program: program.name, terminal: processTerminal, options, ...timeoutOf(command, options) };
         // With `--node`, use only that node: the others may be down.
@@ -98,7 +101,7 @@ function save(program: Program, backup: AppBackup): Command {
         const collector = isEntireStore ? await backup.gathering?.(connection) : undefined;
         if (collector !== undefined) return saveSnapshot(call, file, collector, backup.read);
         await using client = new RaftClient({ ...connection, session: false });
-        return await saveSnapshot(call, file, { client, node: await nodeOf(client, options) }, backup.read);
+        return await saveSnapshot(call, file, await groupSource(client, connection, options), backup.read);
       });
     });
 }
@@ -135,8 +138,8 @@ export function snapshotCommand(program: Program, backup: AppBackup): Command {
     .description('take, save and inspect snapshots')
     .addHelpText(
       'after',
-      `\nTo start a new cluster from a saved snapshot: ${program.name} serve --restore FILE, ` +
-        'with the same file on each first member.\n',
+      '\nTo start a new cluster from a saved snapshot: raftctl init --from FILE. Or, with the same file on each ' +
+        `first member: ${program.name} serve --restore FILE.\n`,
     )
     .addCommand(now(program))
     .addCommand(save(program, backup))
