@@ -10,7 +10,7 @@ import {
   text,
   integer,
 } from '@lolraft/cli/serve';
-import { HTTP_MEMBERS, httpMembersOf, leaderAccess, memberUrlsOf, restoreSource } from '@lolraft/cli/serve/internal';
+import { HTTP_MEMBERS, httpMembersOf, leaderAccess, memberUrlsOf } from '@lolraft/cli/serve/internal';
 import {
   DEFAULT_GROUP,
   type GroupId,
@@ -110,7 +110,7 @@ export const KVS_BACKUP: AppBackup = {
   },
 };
 
-/** For a new store that begins with this many shards. The result of `restored` is the input of `ShardRuntime`. */
+/** For a new store that begins with this many shards. The result of `restored` is the input of `forFirstGroup`. */
 function shardedBackup(shards: number): AppBackup {
   return {
     ...KVS_BACKUP,
@@ -326,13 +326,11 @@ export const KVS: NodeApp<KvsSettings> = {
     const isLong = longRevisions === true || (await hasLongRevisions(search, warn));
     return isLong ? withLongRevisions(KVS_BACKUP) : KVS_BACKUP;
   },
-  async compose(settings) {
+  async compose(settings, restore) {
     const { shards } = settings;
     if (shards !== undefined) {
       const { composeSharded } = await import('./shards/sharded-node.js');
-      return composeSharded({ ...settings, shards }, (warn) =>
-        restoreSource(settings, shardedBackup(shards), warn, true),
-      );
+      return composeSharded({ ...settings, shards }, restore);
     }
     const { maxValueBytes, quotaBytes, historyTime, longRevisions, groups } = settings;
     const { httpApi, httpMembers = NO_URLS, etcdListen, etcdMembers = NO_URLS } = settings;

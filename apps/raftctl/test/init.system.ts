@@ -202,6 +202,23 @@ describe('raftctl init', () => {
       expect(await failure()).to.include('a cluster exists already, so nothing was restored');
     });
 
+    it('lets only one of the members that have the backup choose its numbers', async () => {
+      const restore = await backupOf('saved');
+      const [asked, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+      const held: BackupSpool['renumber'] = (source) => {
+        asked.resolve();
+        return released.promise.then(() => source);
+      };
+      const other = { restore, spool: { ...spool, renumber: (source: RestoreSource) => Promise.resolve(source) } };
+      await startWith({ n1: { restore, spool: { ...spool, renumber: held } }, n2: other, n3: other });
+      const first = cluster.ctl(['init']);
+      await asked.promise;
+      const second = await cluster.ctl(['init', '--endpoints', 'mem:n2', '--timeout', '1000']);
+      released.resolve();
+      expect(second.err).to.include('n1 is restoring its backup too');
+      expect((await first).out).to.include('is created from a backup');
+    });
+
     it('shows the load of a slow member, and ends after it', async () => {
       using slow = slowListApp();
       await startWith({ n3: { spool, app: slow.app } });

@@ -181,8 +181,8 @@ describe('the option restore', function () {
     const restore = await save(old);
     const all = await freeMembers(['m1', 'm2', 'm3']);
     const members = only(all, 'm1', 'm2');
-    const m1 = await nodes.start(counter, { id: 'm1', members, restore });
-    await nodes.start(counter, { id: 'm2', members, restore });
+    const restored = (id: string) => nodes.start(counter, { id, members, restore });
+    const [m1] = await Promise.all([restored('m1'), restored('m2')]);
     expect(await m1.commands.add(1)).to.equal(6);
     expect(m1.raft.status().term).to.be.above(2 ** 32);
     expect(m1.raft.status().commitIndex).to.be.above(2 ** 40);
@@ -194,41 +194,33 @@ describe('the option restore', function () {
     expect(m3.raft.clusterId).to.equal(m1.raft.clusterId);
   });
 
-  it('on one node only lets no other node bootstrap, whichever starts first', async () => {
+  it('on one node only lets no other node bootstrap', async () => {
     const old = await nodes.start(counter);
     await old.commands.add(5);
     const restore = await save(old);
-    const members = await freeMembers(['m1', 'm2', 'm3']);
+    const members = await freeMembers(['m1', 'm2']);
     const m2 = await nodes.start(counter, { id: 'm2', members });
-    const m1 = await nodes.start(counter, { id: 'm1', members, restore });
-    await nodes.logged('give all members the same name, token, members and backup to restore');
+    const m1 = nodes.start(counter, { id: 'm1', members, restore });
+    await nodes.logged('m2 belongs to a cluster already, or bootstraps automatically');
     await m2.close();
-    expect((await failure(nodes.start(counter, { id: 'm3', members }))).message).to.include('backup to restore');
-    await nodes.start(counter, { id: 'm3', members, restore });
     rmSync(path.join(nodes.folder, 'm2'), { recursive: true });
     await nodes.start(counter, { id: 'm2', members, restore });
-    expect(await m1.commands.add(1)).to.equal(6);
+    expect(await (await m1).commands.add(1)).to.equal(6);
   });
 
-  it('makes a majority wait while a member has another backup, also after a restart', async () => {
+  it('restores nothing while a member has another backup', async () => {
     const old = await nodes.start(counter);
     await old.commands.add(0);
     const other = `${await save(old)}.other`;
     renameSync(path.join(nodes.folder, 'backup'), other);
     await old.commands.add(5);
     const restore = await save(old);
-    const consensus = { heartbeatInterval: 10, electionTimeoutMin: 50, electionTimeoutMax: 100 };
-    const common = { members: await freeMembers(['m1', 'm2', 'm3']), consensus };
-    const m3 = await nodes.start(counter, { ...common, id: 'm3', restore: other });
-    await (await nodes.start(counter, { ...common, id: 'm1', restore })).close();
-    const m1 = await nodes.start(counter, { ...common, id: 'm1' });
-    await nodes.start(counter, { ...common, id: 'm2', restore });
-    await nodes.logged(/a member runs another cluster.*peer: m3/);
-    expect((await failure(m1.commands.add(0, { timeout: 1_500 }))).code).to.equal('DEADLINE_EXCEEDED');
-    await m3.close();
-    rmSync(path.join(nodes.folder, 'm3'), { recursive: true });
-    await nodes.start(counter, { ...common, id: 'm3', restore });
-    expect(await m1.commands.add(1)).to.equal(6);
+    const members = await freeMembers(['m1', 'm2']);
+    const m2 = nodes.start(counter, { members, id: 'm2', restore });
+    const { message } = await failure(nodes.start(counter, { members, id: 'm1', restore: other }));
+    expect(message).to.include('m1 and m2 have different backups');
+    await nodes.start(counter, { members, id: 'm1', restore });
+    expect(await (await m2).commands.add(1)).to.equal(6);
   });
 
   it('refuses a wrong file or a used folder, and leaves a new folder usable', async () => {

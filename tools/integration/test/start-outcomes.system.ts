@@ -66,6 +66,7 @@ interface Launch {
   readonly archive: string | undefined;
   readonly ownId: string;
   readonly hasPeer: boolean;
+  readonly restoreIndex?: number;
   readonly log: (line: string) => void;
   readonly signal: AbortSignal;
 }
@@ -100,9 +101,10 @@ const SERVED: NodeApp = {
   compose: () => ({ group: () => ({ app: app() }), barrier: (group, call) => group.read(new Uint8Array(), call) }),
 };
 
-function byServe({ id, folder, members, options, file, archive, ownId, hasPeer, log, signal }: Launch): Promise<Node> {
+function byServe(launch: Launch): Promise<Node> {
+  const { id, folder, members, options, file, archive, ownId, hasPeer, restoreIndex, log, signal } = launch;
   const settings = checkSettings(SERVED, {
-    ...{ id, members, dataDir: folder, drainDelay: 0 },
+    ...{ id, members, dataDir: folder, drainDelay: 0, restoreIndex },
     ...(options.includes('manual') && { bootstrap: 'manual' }),
     ...(options.endsWith('restore') && { restore: file }),
     ...(options === 'join' && { join: members['n2'] ?? members[id], joinTimeout: hasPeer ? 60_000 : 1 }),
@@ -129,7 +131,7 @@ for (const [name, launch, allOptions] of [
     const storedIds = new Map<string, string>();
 
     const run = (folder: string, options: Options, more?: Partial<Launch>): Promise<Node> =>
-      launch({
+      (more?.restoreIndex === undefined ? launch : byServe)({
         ...{ id: 'n1', folder: files.path(folder), members: { n1, n2 }, options, ownId, hasPeer: false },
         ...{ file: files.path('backup'), archive: undefined, log: () => undefined },
         signal: new AbortController().signal,
@@ -142,11 +144,11 @@ for (const [name, launch, allOptions] of [
       await work(storage).finally(() => storage.close());
     }
 
-    async function leave(store: string, options: Options, withPeer = false): Promise<void> {
-      const nodes = [await run(store, options)];
+    async function leave(store: string, options: Options, withPeer = false, more?: Partial<Launch>): Promise<void> {
+      const starts = [run(store, options, more), ...(withPeer ? [run(`${store}-n2`, options, { id: 'n2' })] : [])];
+      const nodes = await Promise.all(starts);
       const { host } = nodes[0]!;
       if (withPeer) {
-        nodes.push(await run(`${store}-n2`, options, { id: 'n2' }));
         const isBound = (): boolean => host.status()[0]!.membership.members.every(({ store: id }) => id !== undefined);
         await until(isBound, 'a leader has bound the members');
       }
@@ -169,7 +171,8 @@ for (const [name, launch, allOptions] of [
       await leave('prepared', 'auto');
       ownId = storedIds.get('prepared')!;
       await leave('joining', 'clusterId');
-      await leave('restoring', 'restore');
+      // Only with a fixed index, or in 0.4.0, does a member store its backup before all members run.
+      await leave('restoring', 'restore', false, { restoreIndex: 2 * RESTORE_GAP });
       await leave('used', 'auto', true);
       await leave('restored', 'restore', true);
       await change('new', async () => undefined);

@@ -92,7 +92,7 @@ function temporaryApp(): ShardedKvsApp {
   return new ShardedKvsApp({ onWarning: () => undefined, onServing: () => undefined });
 }
 
-/** What `ShardRuntime` makes of a restored store. A node needs it before that runs, to derive the cluster id. */
+/** Turns a restored store into the first snapshot of the first group. */
 export function forFirstGroup(restored: RestoreSource): RestoreSource {
   return joinShards(restored, temporaryApp);
 }
@@ -108,12 +108,9 @@ export function forFirstGroup(restored: RestoreSource): RestoreSource {
  * together, and an unsharded store converts in place: its group becomes the first shard, and hands ranges to others
  * while it serves.
  *
- * @param restoreOf Returns the backup to bootstrap the store from, if any.
+ * @param firstSnapshot A result of `forFirstGroup`, if the store begins with a backup.
  */
-export function composeSharded(
-  settings: ShardedSettings,
-  restoreOf: (warn: (text: string) => void) => RestoreSource | undefined,
-): Composition {
+export function composeSharded(settings: ShardedSettings, firstSnapshot: RestoreSource | undefined): Composition {
   const {
     maxValueBytes,
     quotaBytes,
@@ -136,7 +133,6 @@ export function composeSharded(
   const { warn } = warnings;
   const folders = new StateFolders(settings, warn);
   const maintenance = new NodeMaintenance(warn);
-  const restore = restoreOf(warn);
   const quotaWarnings = new QuotaWarnings(warn);
   const smallHeap = heapWarning(quotaBytes);
   if (smallHeap !== undefined) warn(smallHeap);
@@ -208,7 +204,7 @@ export function composeSharded(
       const store = await firstStore(host);
       return store === undefined ? [] : initialSplitKeys(store, Math.max(1, shards - runtime.restoredSplits));
     },
-    restore,
+    firstSnapshot,
     log: warn,
     onTrouble: (what, error) => failures.add(what, error),
   });

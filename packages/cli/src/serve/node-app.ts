@@ -1,6 +1,6 @@
 import type { HttpRequest, HttpResponse, Route } from '@lolraft/node';
 import type { AppParts, PortFiles, SearchArchives } from '@lolraft/node/internal';
-import type { AccessRole, MaybePromise, RaftError, RaftHost } from '@lolraft/raft-core';
+import type { AccessRole, MaybePromise, RaftError, RaftHost, RestoreSource } from '@lolraft/raft-core';
 import type { ClientMemory, TlsOptions } from '@lolraft/transport-kit';
 import type { AppBackup } from '../backup/app-backup.js';
 import type { RawSettings } from '../settings/raw-settings.js';
@@ -48,8 +48,9 @@ export interface NodeApp<Own extends object = object> {
    * Makes the app's parts of this node, without starting them. Import the app's code here, so that commands that run no
    * node do not load it. The restore of an archive first calls it with a temporary `dataDir`, and replays the log in
    * the app of `group`. It does not attach those parts.
+   * @param restore The first snapshot of a new cluster, for an app that creates its groups itself.
    */
-  compose(settings: Settings & Own): MaybePromise<Composition>;
+  compose(settings: Settings & Own, restore?: RestoreSource): MaybePromise<Composition>;
 }
 
 /** @internal */

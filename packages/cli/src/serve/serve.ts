@@ -118,9 +118,9 @@ export async function serve<Own extends object>(
     archive,
     async compose({ cluster, initial, members }, restore) {
       settings = { ...settings, initial, members, ...('id' in cluster && { clusterId: cluster.id }) };
-      // An app that places its groups opens the backup itself.
+      // An app that places its groups may open the backup itself.
       if (restore !== undefined) settings = { ...settings, restore: madeFile ?? file };
-      const own = (parts = await app.compose(settings));
+      const own = (parts = await app.compose(settings, restore));
       const appPorts = app.ports?.(settings);
       const transport = abortStartOn(signal, await openTransport(settings, security, warn, own.clientMemory));
       return {

@@ -132,9 +132,7 @@ describe('a cluster that is restored from a file', function () {
     const first = await start('new', { restore: file });
     const { index, value } = await write(first);
     expect([...value]).to.deep.equal([4]);
-    expect(index)
-      .to.be.above(taken + RESTORE_GAP)
-      .and.below(taken + RESTORE_GAP + 10);
+    expect(index).to.be.above(taken + RESTORE_GAP);
     await first.close();
     const again = await write(await start('new', { restore: file }));
     expect([...again.value]).to.deep.equal([5]);

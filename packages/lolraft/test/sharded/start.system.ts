@@ -69,8 +69,7 @@ describe('start of a sharded app', function () {
     const node = await run('n1', { folder: nodes.path('shards') });
     await node.commands.deposit('ann');
     const { restore, folder } = await saveAndClose(node);
-    await rejects(run('n1', { restore, folder }), /set bootstrap: 'manual'/);
-    const restored = await restoreAlone({ restore, folder });
+    const restored = await run('n1', { restore, folder });
     await ready(restored);
     await restored.close();
     expect(new Set([plain.raft, node.host, restored.host].map(({ clusterId }) => clusterId)).size).to.equal(3);

@@ -1,8 +1,9 @@
 // The gap of a restore depends only on its backup, so two restores of one cluster would begin at the same numbers.
-// A backup that is sent is stored by a single member, which can therefore use its archive and its clock to skip more.
+// On every path, a single member stores the backup. It can therefore use its archive and its clock to skip more.
 import { type Archive, changeSnapshot, RESTORE_GAP, type RestoreChange, type RestoreSource } from '@lolraft/raft-core';
-import { raceAbort } from '@lolraft/raft-core/internal';
+import { raceAbort, readResourceHeader, RESTORE_TERM_GAP } from '@lolraft/raft-core/internal';
 import { listBackups, SHARDS } from '../archive/parts.js';
+import { isDamage } from '../archive/segment.js';
 import type { Log } from '../log/log.js';
 
 /** The dates that a clock is trusted to show. A wrong one must not use up the safe integers, or an era of terms. */
@@ -14,11 +15,23 @@ const MS_PER_TERM = 1_000;
 /** Milliseconds after which the archive counts as unreadable. */
 const TIMEOUT = 15_000;
 
+interface Highest {
+  readonly index: number;
+  readonly term: number;
+}
+
+const NOTHING: Highest = { index: 0, term: 0 };
+
 /**
  * @param archived the highest index of a backup in the archive.
  * @param now in milliseconds since 1970.
+ * @param archivedTerm the highest term of such a backup. It may be of a later era than the backup that is restored.
  */
-export function aboveEarlierRestores(archived: number, now: number): Required<Pick<RestoreChange, 'index' | 'term'>> {
+export function aboveEarlierRestores(
+  archived: number,
+  now: number,
+  archivedTerm = 0,
+): Required<Pick<RestoreChange, 'index' | 'term'>> {
   const elapsed = Math.min(Math.max(now, EARLIEST), LATEST) - EARLIEST;
   return {
     index(withGap) {
@@ -26,7 +39,7 @@ export function aboveEarlierRestores(archived: number, now: number): Required<Pi
       // Rounding gives earlier and later backups of a cluster the same base.
       return Math.ceil(least / RESTORE_GAP) * RESTORE_GAP + Math.floor(elapsed * INDEXES_PER_MS);
     },
-    term: (term) => term + Math.floor(elapsed / MS_PER_TERM),
+    term: (term) => Math.max(term, archivedTerm && archivedTerm + RESTORE_TERM_GAP) + Math.floor(elapsed / MS_PER_TERM),
   };
 }
 
@@ -37,19 +50,37 @@ export async function renumber(
   log: Log,
   signal: AbortSignal,
 ): Promise<RestoreSource> {
-  const change = aboveEarlierRestores(archive ? await highestIndex(archive, log, signal) : 0, Date.now());
+  const { index, term } = archive ? await highestArchived(archive, log, signal) : NOTHING;
+  const change = aboveEarlierRestores(index, Date.now(), term);
   return () => changeSnapshot(source(), change);
 }
 
 /** A file must be restorable while the archive is down. */
-async function highestIndex(archive: Archive, log: Log, signal: AbortSignal): Promise<number> {
+async function highestArchived(archive: Archive, log: Log, signal: AbortSignal): Promise<Highest> {
   const limited = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT)]);
+  const highest = { ...NOTHING };
   try {
-    const backups = await raceAbort(listBackups(archive, undefined, limited), limited);
-    return backups.reduce((top, { index, version }) => (version === SHARDS ? top : Math.max(top, index)), 0);
+    const listed = await raceAbort(listBackups(archive, undefined, limited), limited);
+    const backups = listed.filter(({ version }) => version !== SHARDS);
+    highest.index = backups.reduce((top, { index }) => Math.max(top, index), 0);
+    // The newest comes first, and has the highest term of its history.
+    for (const [, history] of Map.groupBy(backups, (backup) => backup.history))
+      for (const { name } of history.slice(0, 1))
+        highest.term = Math.max(highest.term, await raceAbort(termOf(archive, name, log, limited), limited));
   } catch (err) {
     if (signal.aborted) throw err;
     log.warn({ err }, `${archive.location} cannot be read, so only the clock keeps indexes above an earlier restore`);
+  }
+  return highest;
+}
+
+/** A damaged backup must not hide the other histories. */
+async function termOf(archive: Archive, name: string, log: Log, signal: AbortSignal): Promise<number> {
+  try {
+    return (await readResourceHeader(archive.get(name, signal))).term;
+  } catch (err) {
+    if (!isDamage(err)) throw err;
+    log.warn({ err }, `${name} is damaged, so only the clock keeps terms above those of its history`);
     return 0;
   }
 }

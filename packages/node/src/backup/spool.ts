@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { type RestoreSource, StorageFullError } from '@lolraft/raft-core';
 import { type BackupSpool, RESTORE_LABEL } from '@lolraft/raft-core/internal';
 import { isDiskFull } from '@lolraft/storage-kit';
@@ -8,6 +9,15 @@ export type OpenSent = (file: string, warn: (text: string) => void, search: Sear
 
 /** Keeps a backup that a client sends in a file, from which the node restores as from any other. */
 export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool {
+  let fingerprint = '';
+  async function* hashed(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
+    const hash = createHash('sha256');
+    for await (const chunk of bytes) {
+      hash.update(chunk);
+      yield chunk;
+    }
+    fingerprint = hash.digest('hex');
+  }
   return {
     async store(bytes, warn) {
       let file = files.folder;
@@ -15,7 +25,7 @@ export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool 
       const renamed = (text: string): string =>
         text.slice(text.startsWith(RESTORE_LABEL) ? RESTORE_LABEL.length : 0).replaceAll(file, 'the file');
       try {
-        file = await files.store(bytes, warn);
+        file = await files.store(hashed(bytes), warn);
         const source = await openSent(file, (text) => warn(renamed(text)), files.searchArchives);
         files.checkMigration(warn);
         return source;
@@ -24,6 +34,7 @@ export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool 
         throw error instanceof Error ? Object.assign(error, { message: renamed(error.message) }) : error;
       }
     },
+    fingerprint: () => fingerprint,
     step: () => files.step,
     clear: () => files.clear(),
   };

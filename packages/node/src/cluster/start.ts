@@ -2,11 +2,13 @@
 import { AbortedError, type StoredState, systemClock } from '@lolraft/raft-core';
 import {
   bootstrapConfiguration,
+  checkNotRevoked,
   classifyStore,
   derivedId,
   type Membership,
   mustCheckArchive,
   planStart,
+  readResourceHeader,
   type StartFacts,
   type StartPlan,
   waitFor,
@@ -14,6 +16,7 @@ import {
 import type { ArchiveFinding, BootstrapCheck } from '../archive/bootstrap-check.js';
 import type { Log } from '../log/log.js';
 import type { ClusterRule } from './membership.js';
+import { soleRecord } from './own-restore.js';
 import { findCluster, probePeers } from './search.js';
 import { readStoredName, writeStoredName } from './stored-name.js';
 import { type WaitOptions, waitForCluster } from './wait.js';
@@ -53,6 +56,18 @@ export async function followStartPlan(rule: ClusterRule, options: StartOptions, 
     hasBackup: restore !== undefined,
     archive: archive && 'unknown',
   };
+  const renumber = wait.spool?.renumber;
+  const isFirstStart = facts.store.kind === 'empty' && !facts.store.hasJoinedShards && facts.found === undefined;
+  const restoresOwn = rule.bootstrap === 'auto' && isFirstStart && restore !== undefined && renumber !== undefined;
+  if (restoresOwn) {
+    bootstrapConfiguration(members);
+    facts = { ...facts, rule: { ...rule, bootstrap: 'manual' } };
+  }
+  if (restoresOwn && restore !== undefined && transport === undefined && members.length === 1) {
+    restore = await renumber(restore);
+    facts = { ...facts, found: soleRecord(rule, stored.store) };
+  }
+  let hasWaited = false;
   const check = mustCheckArchive(facts) ? archive : undefined;
   if (check?.restoreIfEmpty === true && rule.bootstrap === 'never')
     log.warn(
@@ -65,6 +80,10 @@ export async function followStartPlan(rule: ClusterRule, options: StartOptions, 
     const plan = planStart(facts);
     if (plan.type === 'refuse') throw plan.error;
     if ('membership' in plan) {
+      const certificateDate = wait.certificateDate?.();
+      // The request that ends a wait has checked all members.
+      if (plan.type === 'restore' && !hasWaited && restore !== undefined && certificateDate !== undefined)
+        checkNotRevoked([{ id, certificateDate }], await readResourceHeader(restore()));
       await recordName(rule, facts, plan.type);
       // Only the options have the name of a cluster that comes from the store or from a member.
       const cluster = { ...(name !== undefined && { name }), ...plan.membership.cluster };
@@ -83,7 +102,8 @@ export async function followStartPlan(rule: ClusterRule, options: StartOptions, 
       if (finding !== undefined && finding.type !== 'nothing' && finding.type !== former) log.warn({}, finding.why);
       facts = { ...facts, archive: finding?.type };
     } else {
-      const cause = { finding: finding?.type === 'nothing' ? undefined : finding, check };
+      const cause = { finding: finding?.type === 'nothing' ? undefined : finding, check, restoresOwn };
+      hasWaited = true;
       const end = transport && (await waitForCluster(rule, { ...wait, transport }, cause, log));
       if (transport === undefined) await waitFor(systemClock(), PLAN_INTERVAL, signal);
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);

@@ -14,6 +14,7 @@ import { hasReason, refusalOfPeer } from '@lolraft/raft-core/internal';
 import type { ArchiveFinding, BootstrapCheck } from '../archive/bootstrap-check.js';
 import { type Log, notice } from '../log/log.js';
 import type { ClusterRule } from './membership.js';
+import { restoreOwn } from './own-restore.js';
 
 const WITHOUT_TLS =
   '. Without TLS, this is normal: the node joins a member that dials it, or for a new cluster waits for "raftctl init"';
@@ -28,6 +29,8 @@ interface WaitCause {
   readonly finding: Exclude<ArchiveFinding, { readonly type: 'nothing' }> | undefined;
   /** Defined if the archive must be checked before an empty cluster is created. */
   readonly check: BootstrapCheck | undefined;
+  /** Whether the members restore the backup of their options without `raftctl init`. */
+  readonly restoresOwn: boolean;
 }
 
 /**
@@ -43,11 +46,12 @@ export async function waitForCluster(
 ): Promise<Initialized | undefined> {
   const { id, group, signal } = options;
   const { name, members, clusterId } = rule;
-  const { finding, check } = cause;
+  const { finding, check, restoresOwn } = cause;
   const logged = new Set<string>();
   const ended = new AbortController();
   let result: Initialized | undefined;
   let hasEnded = false;
+  let failure: { readonly error: unknown } | undefined;
   const endWait = (): void => ended.abort();
   const join = (cluster: string): void => {
     result ??= { cluster: { id: cluster }, initial: 'existing', members };
@@ -72,15 +76,16 @@ export async function waitForCluster(
       throw error;
     }
   });
-  // With `restoreIfEmpty`, one member does what an operator would, so that two restores never compete.
-  const [initializer] = check?.restoreIfEmpty === true ? members.map((member) => member.id).sort() : [];
+  // One member does what an operator would, so that two restores never compete.
+  const [initializer] = check?.restoreIfEmpty === true || restoresOwn ? members.map((member) => member.id).sort() : [];
   const handover = initializer && `if all members are empty, ${initializer} looks for a backup`;
   const text = waitingText(rule, initializer, options.restore !== undefined);
   let backup = finding?.why;
   /** Says what a manual bootstrap waits for. A plain `raftctl init` is no advice if the archive would refuse it. */
   const announce = async (): Promise<void> => {
     const seen = initializer === undefined ? await check?.read() : undefined;
-    if (hasEnded) return;
+    // A sole member that restores its backup waits for nobody.
+    if (hasEnded || (restoresOwn && members.length === 1)) return;
     if (seen?.type === 'backup') backup = seen.why;
     if (seen === undefined || seen.type === 'nothing') notice(log, {}, text);
     else log.warn({}, seen.type === 'backup' ? seen.why : `${text}. But ${seen.why}`);
@@ -102,6 +107,13 @@ export async function waitForCluster(
       ),
     // `read` rejects only if the node stops, which ends the wait too.
     onWaiting: () => void (finding === undefined && announce().catch(endWait)),
+    onListening(node) {
+      if (!restoresOwn || id !== initializer) return;
+      restoreOwn(node, log).catch((error: unknown) => {
+        failure = { error };
+        endWait();
+      });
+    },
     hooks: check && {
       checkEmpty: (request) => check.checkEmpty(request),
       onListening(node) {
@@ -119,11 +131,14 @@ export async function waitForCluster(
     })
     .finally(() => (hasEnded = true));
   if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+  if (found === undefined && failure !== undefined) throw failure.error;
   return found;
 }
 
 function waitingText({ id, members }: ClusterRule, initializer: string | undefined, hasBackup: boolean): string {
   const finding = 'this node waits for its cluster: no member has one yet, or none responds';
+  if (initializer !== undefined && hasBackup)
+    return `${finding}. Once all members run with the same backup, ${initializer} restores it`;
   if (initializer !== undefined) return `${finding}. If all are empty, ${initializer} looks for a backup`;
   const endpoint = (members.find((member) => member.id === id) ?? members[0])?.address;
   if (hasBackup) return `${finding}. To restore its backup, run once: raftctl init --endpoints ${endpoint}`;

@@ -1,3 +1,5 @@
+import { InvalidArgumentError } from './errors.js';
+
 /** An era has this many terms. Each forced recovery begins a new era. Elections and restores never get that far. */
 export const RECOVERY_TERMS = 2 ** 40;
 /** More than the entries that a recovery loses. A restore skips 2^40 indexes, which is beyond 15 later recoveries. */
@@ -5,6 +7,17 @@ const POSITIONS_PER_ERA = 2 ** 36;
 
 export function eraOf(term: number): number {
   return Math.floor(term / RECOVERY_TERMS);
+}
+
+/**
+ * The first term of the era that a recovery begins, online or from a data directory. Each fencing token of that era,
+ * whether a term or a position, is above those of earlier eras.
+ * @throws {InvalidArgumentError}
+ */
+export function firstTermOfNextEra(term: number): number {
+  const first = (eraOf(term) + 1) * RECOVERY_TERMS;
+  if (!Number.isSafeInteger(first + RECOVERY_TERMS)) throw new InvalidArgumentError(`no era follows term ${term}`);
+  return first;
 }
 
 /**

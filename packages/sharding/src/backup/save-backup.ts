@@ -1,13 +1,11 @@
 import { setMaxListeners } from 'node:events';
 import { groupId, type SnapshotPart } from '@lolraft/raft-core';
-import { warnOfUnknownOptions, encodeResource, type ResourceHeader } from '@lolraft/raft-core/internal';
+import { ALL_SHARDS, warnOfUnknownOptions, encodeResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
 import { BACKUP_HEAD, encodeShard } from './backup-format.js';
 import { captureShards } from './capture-shards.js';
-import { READ_SHARDS_OPTIONS, readShards, type ReadShardsOptions, type ShardSnapshot } from './read-shards.js';
-
-/** The group id that `raftctl snapshot info` shows. */
-const ALL_SHARDS = groupId('all-shards');
+import { withMap } from './inherited.js';
+import { READ_SHARDS_OPTIONS, readMap, readShards, type ReadShardsOptions, type ShardSnapshot } from './read-shards.js';
 
 interface SaveOptions extends ReadShardsOptions {
   /** Lowers the cluster version in the header, so that an older build restores the backup. */
@@ -28,12 +26,13 @@ interface Piece {
 export async function* saveBackup(shards: ShardClient, input: SaveOptions): AsyncGenerator<SnapshotPart, void> {
   const { maxClusterVersion = Infinity, ...options } = input;
   warnOfUnknownOptions('saveBackup', options, READ_SHARDS_OPTIONS);
+  const map = await readMap(shards);
   const pieces = piecesOf(shards, options);
   try {
     const first = (await pieces.next()).value as Piece;
     const clusterVersion = Math.min(first.header.configuration.clusterVersion, maxClusterVersion);
     const configuration = { ...first.header.configuration, clusterVersion };
-    const header = { ...first.header, group: ALL_SHARDS, results: undefined, configuration };
+    const header = withMap({ ...first.header, group: groupId(ALL_SHARDS), results: undefined, configuration }, map);
     async function* state(): AsyncGenerator<Uint8Array, void> {
       yield* [BACKUP_HEAD, first.bytes];
       for await (const { bytes } of pieces) yield bytes;

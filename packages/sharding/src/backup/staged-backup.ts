@@ -27,6 +27,7 @@ import { openShardState, stagedSnapshot } from '../group/shard-snapshot.js';
 import { ALL_KEYS, commonRange, type Key } from '../keys/key-range.js';
 import type { JoinableApp } from './app-hooks.js';
 import { BACKUP_HEAD, BackupReader, encodeShard, type Position, type SavedShard } from './backup-format.js';
+import type { Inherited } from './inherited.js';
 
 /** The group name that the factory gets for temporary apps that belong to no group. */
 export const NO_GROUP = 'restore';
@@ -75,8 +76,9 @@ export function stageBackup(
   staged: readonly StagedShard[],
   empty: SnapshotSource,
   newApp: NewApp,
+  inherited?: Inherited,
 ): SnapshotSource {
-  return stagedSnapshot({ held: [ALL_KEYS], last: 0, staged }, empty, async function* () {
+  return stagedSnapshot({ holdings: { held: [ALL_KEYS], last: 0, staged }, inherited }, empty, async function* () {
     yield BACKUP_HEAD;
     for await (const shard of saved) {
       await withShard(shard, newApp, () => undefined);

@@ -16,7 +16,9 @@ import { planOfBackup } from './restore-plan.js';
 import type { AppWithKeys } from './shard-keys.js';
 import { readShardOptions, type ShardOptions } from './shard-options.js';
 
-interface ComposeOptions extends Pick<ShardRuntimeOptions, 'initial' | 'members' | 'restore'> {
+interface ComposeOptions extends Pick<ShardRuntimeOptions, 'initial' | 'members'> {
+  /** A result of `convertBackup`. */
+  readonly restore: RestoreSource | undefined;
   readonly clients: ClientTransport;
   readonly credential: string | undefined;
   readonly usesTls: boolean;
@@ -86,7 +88,7 @@ export function nodeParts<A extends DeclaredApp>(
       const runtime = new ShardRuntime({
         initial,
         members,
-        restore,
+        firstSnapshot: restore,
         app,
         replicas,
         zone,

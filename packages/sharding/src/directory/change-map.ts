@@ -139,7 +139,7 @@ function checkReplicas(replicas: number): void {
 // ---- hosts ----
 
 function bootstrap(map: ShardMap, change: Extract<MapChange, { type: 'found' }>): ShardMap {
-  const { group, directory, hosts, replicas, cuts = [], isRestoring } = change;
+  const { group, directory, hosts, replicas, cuts = [], isRestoring, inherited: { policy, removals } = {} } = change;
   // All initial hosts propose the same change, and the first one wins.
   if (map.epoch > 0) return map;
   checked(() => groupId(group));
@@ -152,6 +152,8 @@ function bootstrap(map: ShardMap, change: Extract<MapChange, { type: 'found' }>)
     shards: [{ from: '', group }],
     replicas,
     ...(isRestoring && { isRestoring }),
+    ...(policy && { policy }),
+    ...(removals && { removals: removals.slice(-MAX_HOSTS) }),
   };
   const all = hosts.reduce(withHost, cuts.length === 0 ? initial : { ...initial, cuts });
   const ids = checkHosts(

@@ -94,6 +94,8 @@ export type HostsChange =
       readonly cuts?: readonly Key[] | undefined;
       /** @internal See `ShardMap`. */
       readonly isRestoring?: true | undefined;
+      /** @internal What a restored backup has of its map. It needs cluster version 11. */
+      readonly inherited?: Pick<ShardMap, 'policy' | 'removals'> | undefined;
     }
   /** Registers a host, or updates its address or zone. */
   | ({ readonly type: 'host' } & HostLocation);

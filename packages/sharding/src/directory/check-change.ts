@@ -27,6 +27,11 @@ function objectOf(fields: Fields): Check {
 const isStrings = listOf(isString);
 const isRange = objectOf({ from: isString, to: optional(isString) });
 const HOST: Fields = { id: isString, address: isString, zone: optional(isString) };
+const isRemovals = listOf(objectOf({ id: isString, time: isInteger }));
+const isPolicy: Check = (value) => {
+  if (isObject(value)) checkPolicy(value);
+  return isObject(value);
+};
 const BOOTSTRAP: Fields = {
   group: isString,
   directory: optional(isString),
@@ -34,6 +39,7 @@ const BOOTSTRAP: Fields = {
   replicas: isInteger,
   cuts: optional(isStrings),
   isRestoring: optional((value) => value === true),
+  inherited: optional(objectOf({ policy: optional(isPolicy), removals: optional(isRemovals) })),
 };
 const recordOf =
   (check: Check): Check =>
@@ -53,7 +59,7 @@ const isMap = objectOf({
   shards: listOf(objectOf({ from: isString, group: isString })),
   moves: isMoves,
   generation: optional(isInteger),
-  removals: optional(listOf(objectOf({ id: isString, time: isInteger }))),
+  removals: optional(isRemovals),
 });
 const ROWS: Fields = { hosts: isHostRecord, groups: isGroup, lostMembers: isStrings, shards: isString };
 const isEdit: Check = (edit) =>

@@ -1,5 +1,6 @@
 import { CorruptionError, type SnapshotSource, type StoredSnapshot } from '@lolraft/raft-core';
 import { ChunkReader, copyBytes } from '@lolraft/raft-core/internal';
+import type { Inherited } from '../backup/inherited.js';
 import { beginsFrame, decodeFrame, encodeFrame, HEAD_BYTES, valueEnd } from '../frame.js';
 import type { Key } from '../keys/key-range.js';
 import type { StoredOwnership } from './range-ownership.js';
@@ -10,13 +11,16 @@ export interface StoredShard {
   readonly holdings: StoredOwnership;
   /** Where the shards of a restored backup began. The first group keeps them until its first move. */
   readonly boundaries?: readonly Key[] | undefined;
+  /** What a restored backup has of its map. It is kept as long. */
+  readonly inherited?: Inherited | undefined;
 }
 
 /** The sharding layer's state, followed by the app's snapshot. */
 export function shardSnapshot(shard: StoredShard, app: SnapshotSource): SnapshotSource {
   // Until its first move, the first group may have members that run without shards. They read only the app's state.
   const { last, held, isHalted } = shard.holdings;
-  if (last === 0 && held.length > 0 && isHalted !== true && shard.boundaries === undefined) return app;
+  if (last === 0 && held.length > 0 && isHalted !== true && (shard.boundaries ?? shard.inherited) === undefined)
+    return app;
   return {
     read: async function* () {
       yield encodeFrame(shard);
@@ -30,12 +34,13 @@ export function shardSnapshot(shard: StoredShard, app: SnapshotSource): Snapshot
 interface StagedHeader {
   readonly version: 3;
   readonly holdings: StoredOwnership;
+  readonly inherited?: Inherited | undefined;
   readonly appBytes: number;
 }
 
 /** The snapshot of a group with staged shards: the header, that of its app without keys, and the backup. */
 export function stagedSnapshot(
-  holdings: StoredOwnership,
+  { holdings, inherited }: Pick<StoredShard, 'holdings' | 'inherited'>,
   app: SnapshotSource,
   backup: () => AsyncIterable<Uint8Array>,
 ): SnapshotSource {
@@ -44,7 +49,7 @@ export function stagedSnapshot(
       const pieces: Uint8Array[] = [];
       for await (const piece of app.read()) pieces.push(copyBytes(piece));
       const bytes = Buffer.concat(pieces);
-      yield encodeFrame({ version: 3, holdings, appBytes: bytes.length } satisfies StagedHeader, bytes);
+      yield encodeFrame({ version: 3, holdings, inherited, appBytes: bytes.length } satisfies StagedHeader, bytes);
       yield* backup();
     },
     release: () => app.release?.(),
@@ -93,7 +98,8 @@ export async function openShardState(pieces: AsyncIterable<Uint8Array>): Promise
       const bytes = await reader.take(shard.appBytes);
       if (bytes.length < shard.appBytes) throw new CorruptionError('the snapshot of a shard is cut short');
       const backup = prepend(reader.buffered, rest);
-      return { shard: { version: 1, holdings: shard.holdings }, app: thenClose(bytes, close), backup, close };
+      const { holdings, inherited } = shard;
+      return { shard: { version: 1, holdings, inherited }, app: thenClose(bytes, close), backup, close };
     }
     if ((shard.version as number) !== 1)
       throw new CorruptionError(`the snapshot of a shard has version ${shard.version}, which this build does not know`);

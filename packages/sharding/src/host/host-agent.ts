@@ -9,6 +9,7 @@ import {
 } from '@lolraft/raft-core';
 import { isRevocation, withDefaults, drawHex128, waitFor } from '@lolraft/raft-core/internal';
 import { OtherMapError } from '../client/errors.js';
+import { type Inherited, INHERITED_SINCE } from '../backup/inherited.js';
 import type { DirectoryClient } from '../client/directory-client.js';
 import type { HostsChange } from '../directory/changes.js';
 import { directoryCodec } from '../directory/directory-app.js';
@@ -40,6 +41,8 @@ export interface HostAgentOptions {
     readonly cuts?: () => MaybePromise<readonly Key[]>;
     /** Whether the first group has staged shards. It is called after `cuts`. */
     readonly isRestoring?: () => boolean;
+    /** What a restored backup has of its map. It is called after `cuts`. */
+    readonly inherited?: () => Inherited | undefined;
   };
   /** Whether this host's replica has applied the creation of the map. Then it can set the initial policy too. */
   readonly hasAppliedBootstrap: () => boolean;
@@ -251,9 +254,22 @@ export class HostAgent {
       replicas: await bootstrap.replicas(),
       cuts: await bootstrap.cuts?.(),
       isRestoring: bootstrap.isRestoring?.() === true || undefined,
+      inherited: this.#inherited(configuration),
     };
     const stores = Object.fromEntries(voters.flatMap(({ id, store }) => (store === undefined ? [] : [[id, store]])));
     await directory.change({ type: 'withStores', change, stores });
+  }
+
+  #inherited({ clusterVersion }: Configuration): Inherited | undefined {
+    const { bootstrap, warn } = this.#options;
+    const inherited = bootstrap.inherited?.();
+    if (inherited === undefined || clusterVersion >= INHERITED_SINCE) return inherited;
+    warn(
+      'inherited',
+      `the service begins with cluster version ${clusterVersion}, so it lacks the policy and the revoked ` +
+        'certificates of its backup. Set the policy again, and change the authority if a key was stolen',
+    );
+    return undefined;
   }
 
   /** A certificate alone makes no member, so a new host without a token waits for an administrator. */

@@ -57,6 +57,8 @@ export interface ShardRuntimeOptions {
    * give the same snapshot bytes on each host, because the cluster id depends on them.
    */
   readonly restore?: RestoreSource | undefined;
+  /** @internal Replaces `restore`: a result of `joinShards`, which the node may have renumbered. */
+  readonly firstSnapshot?: RestoreSource | undefined;
   readonly times?: Partial<CoordinatorTimes>;
   readonly clock?: Clock;
   /** Called when a background task fails. The task is retried. */

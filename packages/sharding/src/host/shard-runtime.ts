@@ -88,6 +88,7 @@ export const SHARD_RUNTIME_OPTIONS = {
   first: true,
   cuts: true,
   restore: true,
+  firstSnapshot: true,
   times: { interval: true, removeAfter: true, spreadLeaders: true },
   clock: true,
   onTrouble: true,
@@ -320,7 +321,8 @@ export class ShardRuntime implements AsyncDisposable {
     const { clients, credential } = allOptions;
     const { initial, members, clock = systemClock(), times = {}, onTrouble, zone, app } = this.#options;
     const warn = warnings(this.#options);
-    const restore = this.#options.restore && joinShards(this.#options.restore, app, (text) => warn('restore', text));
+    const { restore: backup, firstSnapshot } = this.#options;
+    const restore = firstSnapshot ?? (backup && joinShards(backup, app, (text) => warn('restore', text)));
     const {
       first = 'main',
       replicas = 3,
@@ -432,6 +434,7 @@ export class ShardRuntime implements AsyncDisposable {
         replicas: () => (typeof replicas === 'number' ? replicas : replicas(host)),
         cuts: () => this.#initialSplits(host, first),
         isRestoring: () => this.#isStaging,
+        inherited: () => this.#apps.get(first)?.inherited,
       },
       ...(zone === undefined ? undefined : { zone }),
     });

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { type KvsClient, MAX_KEPT_LEASES } from '@lolraft/kvs-client';
 import { DEFAULT_GROUP, groupId, type SnapshotPart, StorageFullError } from '@lolraft/raft-core';
-import { readShards, type ReadShardsOptions } from '@lolraft/sharding/internal';
+import { readMap, readShards, type ReadShardsOptions, withMap } from '@lolraft/sharding/internal';
 import { forwarded, encodeResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import { SpaceGuard } from '@lolraft/storage-kit';
 import { JoinedStore } from './joined-store.js';
@@ -40,7 +40,7 @@ export async function* saveShards(
     { ...options, onProgress, onDivergence },
   );
   const state = await joined.finish((ids) => client.leases.timesToLive(ids, forwarded(options)), MAX_KEPT_LEASES);
-  const header = joinedHeader(headers, [...splitKeys]);
+  const header = withMap(joinedHeader(headers, [...splitKeys]), await readMap(client.calls.shards()));
   let offset = 0;
   // Sessions are left out: their ids are only valid within one group.
   for await (const bytes of encodeResource(header, [], state)) {

@@ -36,6 +36,8 @@ export interface InitResult {
   readonly created: boolean;
   /** Whether the cluster is known to have begun with a backup. */
   readonly restored: boolean;
+  /** Whether an earlier run has created the cluster, from the backup that this one was given. */
+  readonly repeated?: true;
   /** Undefined if the cluster is created, but the timeout came before its first election. */
   readonly leader: string | undefined;
   readonly members: readonly string[];

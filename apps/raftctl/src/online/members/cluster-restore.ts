@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import {
   type CallOptions,
   type ClientConnection,
@@ -10,7 +11,13 @@ import {
 } from '@lolraft/raft-core';
 import { hasReason, waitFor } from '@lolraft/raft-core/client/internal';
 import { diagnose, phaseOf, statusesOf } from '@lolraft/raft-client/internal';
-import { checkAdmits, requestRestore, type RestoreResult, type WaitingNode } from '@lolraft/raft-core/internal';
+import {
+  beganWithSent,
+  checkAdmits,
+  requestRestore,
+  type RestoreResult,
+  type WaitingNode,
+} from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { hasGroupsOption } from './all-groups.js';
 import { ClusterInit, INIT_TIMEOUT, type InitResult, isInterrupted } from './cluster-init.js';
@@ -27,8 +34,10 @@ const RESTORE_CHECK = 'restore';
 
 export interface BackupStream {
   /** Called at most once. */
-  readonly read: (node: WaitingNode) => AsyncIterable<Uint8Array>;
+  readonly read: (node?: WaitingNode) => AsyncIterable<Uint8Array>;
   readonly size?: number | undefined;
+  /** What the run that created this cluster would have sent, if the cluster has changed the source since. */
+  readonly earlier?: ((clusterId: string) => Promise<AsyncIterable<Uint8Array> | undefined>) | undefined;
 }
 
 interface RestoreRound extends Round {
@@ -36,11 +45,20 @@ interface RestoreRound extends Round {
   readonly leader: string | undefined;
 }
 
-/** One run of `raftctl init --from`. Unlike a plain one, it succeeds only if it has created a cluster that serves. */
+interface Created {
+  readonly address: string;
+  readonly members: readonly string[];
+  readonly result: RestoreResult;
+}
+
+/**
+ * One run of `raftctl init --from`. Unlike a plain one, it succeeds only if a cluster serves that began with this
+ * backup. An earlier run may have created it.
+ */
 export class ClusterRestore {
   readonly #call: OnlineCall;
   readonly #backup: BackupStream;
-  readonly #init: ClusterInit;
+  #init: ClusterInit;
   /** Fires only at a timeout that the user has set. */
   readonly #signal: AbortSignal;
   /** The time of that timeout, as a value of `performance.now()`. */
@@ -61,30 +79,68 @@ export class ClusterRestore {
 
   /** @throws {RaftError} with the outcome `unknown` if it is not known whether the cluster serves the backup. */
   async run(): Promise<InitResult> {
-    let created: { readonly address: string; readonly node: WaitingNode; readonly result: RestoreResult } | undefined;
     try {
-      await this.#init.createWith({
-        canRetry: () => this.#startedAt === undefined,
-        send: async (address, node, connection, options) => {
-          created = { address, node, result: await this.#send(address, node, connection, options) };
-        },
-      });
-      const holders = this.#init.holders.join(', ') || 'a host with shards';
-      if (created === undefined)
-        throw new IdentityMismatchError(
-          `a cluster exists already, so nothing was restored. Its data is on ${holders}: see "raftctl status". ` +
-            'To replace it with the backup, start every member with an empty data directory (on loopback, ' +
-            'also with the manual bootstrap)',
-        );
-      const { address, node, result } = created;
+      const created = await this.#create();
+      const { address, members, result } = created ?? (await this.#findEarlier());
       for (const text of result.warnings) this.#call.terminal.note(`raftctl: warning: ${text}`);
-      this.#note('the members load the backup');
+      this.#note(created ? 'the members load the backup' : 'an earlier run has begun this restore');
       const leader = await this.#awaitServing(address, result);
       await this.#warnOfOtherGroups(address);
-      return { clusterId: result.clusterId, created: true, restored: true, leader, members: node.members };
+      const cluster = { clusterId: result.clusterId, created: true, restored: true, leader, members };
+      return created ? cluster : { ...cluster, created: false, repeated: true };
     } finally {
       this.#call.terminal.progress(undefined);
     }
+  }
+
+  /** Undefined if a cluster exists. Without `--timeout`, it waits as long as a node stores an earlier run's backup. */
+  async #create(): Promise<Created | undefined> {
+    for (; ; this.#init = new ClusterInit(this.#call)) {
+      let created: Created | undefined;
+      try {
+        await this.#init.createWith({
+          canRetry: () => this.#startedAt === undefined,
+          send: async (address, node, connection, options) => {
+            created = { address, members: node.members, result: await this.#send(address, node, connection, options) };
+          },
+        });
+        return created;
+      } catch (error) {
+        const hasTimedOut = error instanceof UnavailableError && this.#startedAt === undefined;
+        if (!hasTimedOut || this.#call.namedTimeout !== undefined) throw error;
+        const responses = await this.#init.survey();
+        if (!responses.some((each) => 'error' in each && stepIn(each.error) !== undefined)) throw error;
+      }
+    }
+  }
+
+  /** The cluster that exists. @throws {IdentityMismatchError} unless it began with this backup. */
+  async #findEarlier(): Promise<Created> {
+    const holders = (await this.#init.survey()).flatMap((each) =>
+      'error' in each || each.status.membership.members.every(({ store }) => store === undefined) ? [] : each,
+    );
+    const [holder] = holders;
+    if (holder === undefined || !(await this.#isOwn(holders.map(({ status }) => status.clusterId))))
+      throw new IdentityMismatchError(
+        'a cluster exists already, so nothing was restored. Its data is on ' +
+          `${this.#init.holders.join(', ') || 'a host with shards'}: see "raftctl status". ` +
+          'To replace it with the backup, start every member with an empty data directory (on loopback, ' +
+          'also with the manual bootstrap)',
+      );
+    const { clusterId, membership, snapshotIndex } = holder.status;
+    // The first entry of a cluster is a configuration, so the backup lies before any that is in the log.
+    const index = membership.index > 0 ? membership.index - 1 : snapshotIndex;
+    const members = membership.members.map(({ id }) => id);
+    return { address: holder.endpoint, members, result: { clusterId, index, warnings: [] } };
+  }
+
+  /** Reads the backup, unless the nodes have different clusters. */
+  async #isOwn([clusterId = '', ...others]: readonly string[]): Promise<boolean> {
+    if (others.some((other) => other !== clusterId)) return false;
+    const hash = createHash('sha256');
+    const { read, earlier } = this.#backup;
+    for await (const chunk of (await earlier?.(clusterId)) ?? read()) hash.update(chunk);
+    return beganWithSent(clusterId, hash.digest('hex'));
   }
 
   #note(text: string): void {

@@ -1,7 +1,7 @@
 import { findMember, MAX_REMOVED, type Member, membersOf, validateConfiguration } from '../../model/configuration.js';
 import { EntryBatch } from '../../model/entry-batch.js';
 import { EntryKind } from '../../model/entry.js';
-import { eraOf, RECOVERY_TERMS } from '../../model/era.js';
+import { eraOf, firstTermOfNextEra } from '../../model/era.js';
 import { InvalidArgumentError, UnavailableError } from '../../model/errors.js';
 import type { NodeId, StoreId } from '../../model/ids.js';
 import { dateRemovals, recordReturns } from '../../model/removals.js';
@@ -61,9 +61,7 @@ export function planFence(s: Readonly<ConsensusState>, { lastIndex, lastTerm, te
     );
   if (eraOf(s.term) > eraOf(term))
     throw new UnavailableError(`another recovery has reached ${identity.node}: try again`, 'not_applied');
-  const first = (eraOf(term) + 1) * RECOVERY_TERMS;
-  if (!Number.isSafeInteger(first + RECOVERY_TERMS)) throw new InvalidArgumentError(`no era follows term ${term}`);
-  return { term: first };
+  return { term: firstTermOfNextEra(term) };
 }
 
 /**

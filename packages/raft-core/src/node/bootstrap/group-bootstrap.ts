@@ -10,7 +10,9 @@ import type { DiskWriter } from '../disk/disk-writer.js';
 import { bootstrapConfiguration, initialSnapshotRecord, isBootstrapRecord, type MemberOption } from './bootstrap.js';
 import type { CheckedHostOptions } from '../host/checked-options.js';
 import type { GroupOptions, NewGroupOptions } from '../host/host-options.js';
+import type { ResourceHeader } from '../snapshots/format/resource.js';
 import { importSnapshot } from './restore.js';
+import { withRevocations } from './restored-revocations.js';
 
 /** A group that is not in the storage yet. */
 export interface NewGroup {
@@ -21,20 +23,23 @@ export interface NewGroup {
 
 /**
  * Builds the first write of a new group. An initial member starts with the initial members, a joining node with none.
+ * @param isFixed Whether the host is started with the group. A removal from another one may be the move of a replica.
  */
 export async function prepareNewGroup(
   owner: SnapshotOwner,
   initial: Configuration,
   { app, restore }: GroupOptions,
   { clock, snapshots }: { readonly clock: Clock; readonly snapshots: SnapshotStore | undefined },
+  isFixed = false,
 ): Promise<NewGroup> {
   const { group, node, store } = owner;
   // Start blank if the bootstrap record names a data directory that this node has lost.
   const configuration = bindsAnother(initial, node, store) ? BLANK_CONFIGURATION : initial;
+  const restored = (header: ResourceHeader): Configuration => (isFixed ? withRevocations(initial, header) : initial);
   const snapshot =
     restore === undefined || snapshots === undefined || configuration === BLANK_CONFIGURATION
       ? initialSnapshotRecord(configuration)
-      : await importSnapshot(snapshots, clock, owner, configuration, restore);
+      : await importSnapshot(snapshots, clock, owner, restored, restore);
   const { index, term } = snapshot;
   // The first leader detects the restore by this gap in the terms.
   const gap = snapshot.tag !== undefined && app.commandAfterRestore !== undefined ? RESTORE_TERM_GAP : 0;

@@ -31,6 +31,8 @@ export interface WaitingNode {
   readonly hasArchive?: boolean | undefined;
   /** The highest cluster version that its build supports. Absent: the floor. */
   readonly maxVersion?: number | undefined;
+  /** When its certificate became valid, in milliseconds since 1970. */
+  readonly certificateDate?: number | undefined;
   /** The method that it is running: `Init` or `Restore`. */
   readonly running?: string | undefined;
   /** The cluster to which an interrupted bootstrap has bound its storage. */
@@ -62,6 +64,7 @@ function decodeWaitingNode(bytes: Uint8Array): WaitingNode {
         ...(fields['acceptsRequest'] === true && { acceptsRequest: true }),
         ...(fields['hasArchive'] === true && { hasArchive: true }),
         ...(Number.isSafeInteger(fields['maxVersion']) && { maxVersion: Number(fields['maxVersion']) }),
+        ...(Number.isSafeInteger(fields['certificateDate']) && { certificateDate: Number(fields['certificateDate']) }),
         ...(isText(running) && { running }),
         ...(isText(boundTo) && { boundTo }),
       };

@@ -40,8 +40,10 @@ import {
 } from './init-service.js';
 import { Mounts } from '../calls/mounts.js';
 import { type RestoreSource, restoreDigest } from './restore.js';
-import { clusterIdWithBackup, restoreConflict, uncheckedCluster } from './restore-conflict.js';
-import { type BackupSpool, checkAdmits, receiveBackup } from './sent-backup.js';
+import { clusterIdWithBackup, restoreConflict, uncheckedCluster, withSent } from './restore-conflict.js';
+import { checkNotRevoked } from './restored-revocations.js';
+import { readResourceHeader } from '../snapshots/format/resource.js';
+import { type BackupSpool, checkAdmits, receiveBackup, type SentBackup } from './sent-backup.js';
 import { isDenial, MemberCaller } from './member-caller.js';
 import { planStart } from './start-plan.js';
 import { classifyStore } from './store-class.js';
@@ -81,6 +83,10 @@ export interface InitOptions {
   readonly spool?: BackupSpool | undefined;
   /** @internal */
   readonly hooks?: InitHooks | undefined;
+  /** @internal When the node's present certificate became valid, in milliseconds since 1970. */
+  readonly certificateDate?: (() => number | undefined) | undefined;
+  /** @internal Called once the node listens. The node's process may then send the requests of a client. */
+  readonly onListening?: ((node: WaitingControl) => void) | undefined;
   /**
    * @internal Takes over the transport if the host has to store a backup first. The transport responds that the node
    * is starting, and must be closed before the host listens.
@@ -113,6 +119,8 @@ const INIT_OPTIONS: OptionNames<InitOptions> = {
   restore: true,
   spool: true,
   hooks: true,
+  certificateDate: true,
+  onListening: true,
   keepListening: true,
   onWaiting: true,
   onRefused: true,
@@ -129,7 +137,7 @@ export interface Initialized {
   };
   readonly initial: 'new' | 'existing';
   readonly members: readonly MemberOption[];
-  /** @internal The backup that a client has sent. */
+  /** @internal The backup with which the host must begin, if `spool` has received or renumbered it. */
   readonly restore?: RestoreSource;
 }
 
@@ -211,6 +219,7 @@ class InitWaiter {
       if (signal?.aborted !== true) await Promise.race([this.#listen(transport, store), ended]);
       this.#listenUntil = this.#clock.now() + (transport.capabilities.redialTime ?? 0);
       this.#options.hooks?.onListening(this.#control());
+      this.#options.onListening?.(this.#control());
       for (let searches = 0; this.#result === undefined; searches++) {
         if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
         if (searches > 0 && (onRefused === undefined || this.#refusals.size === 0)) {
@@ -337,9 +346,10 @@ class InitWaiter {
     await this.#beginRequest('Init');
     const create = async (): Promise<Initialized> => {
       const nodes = await this.#collect();
+      const { restore } = this.#options;
       // A cluster that begins from this node's backup is not empty, so a backup in an archive is no obstacle.
-      const mayHideBackup = this.#own.restored === '' && nodes.some(({ hasArchive }) => hasArchive);
-      if (!mayHideBackup) return this.#finish(this.#record(nodes, request));
+      if (restore !== undefined) return this.#finish(await this.#recordWithOwn(restore, request));
+      if (!nodes.some(({ hasArchive }) => hasArchive)) return this.#finish(this.#record(nodes, request));
       await this.#checkArchives(nodes, request);
       // The check may take long, so the members are collected again after it.
       return this.#finish(this.#record(await this.#collect(), request));
@@ -347,6 +357,16 @@ class InitWaiter {
     const { cluster, initial } = await this.#findOr(create).finally(() => this.#endRequest());
     if (initial === 'existing') throw new MethodNotFoundError(INIT_SERVICE, 'Init', 'the node has found its cluster');
     return new TextEncoder().encode(cluster.id);
+  }
+
+  /** Only this node imports the backup, so it chooses the numbers. The others get its snapshot from the leader. */
+  async #recordWithOwn(own: RestoreSource, request: InitRequest): Promise<Initialized> {
+    const restore = await this.#options.spool?.renumber?.(own);
+    const header = await readResourceHeader((restore ?? own)());
+    // Both steps may take long, so the members are collected again after them.
+    const nodes = await this.#collect();
+    checkNotRevoked(nodes, header);
+    return { ...this.#record(nodes, request), ...(restore && { restore }) };
   }
 
   /** Each member reads its own archive, because an archive may be a folder of one machine. */
@@ -437,10 +457,12 @@ class InitWaiter {
     const create = async (): Promise<Uint8Array> => {
       try {
         const backup = await receiveBackup(this.#own, bytes, { spool, clock: this.#clock, signal });
-        const record = this.#record(await this.#collect(backup.space), {}, backup.digest);
+        const nodes = await this.#collect(backup.space);
+        checkNotRevoked(nodes, backup.header);
+        const record = this.#record(nodes, {}, backup);
         checkWaiting();
         this.#finish({ ...record, restore: backup.restore });
-        return encodeRestoreResult({ ...backup, clusterId: record.cluster.id });
+        return encodeRestoreResult({ ...backup, index: backup.header.index, clusterId: record.cluster.id });
       } catch (error) {
         await spool.clear();
         throw error;
@@ -491,7 +513,12 @@ class InitWaiter {
           'not_applied',
         );
     }
-    return encodeWaitingNode({ ...this.#own, callerAddress: member?.address, running: this.#running[0] });
+    return encodeWaitingNode({ ...this.#present(), callerAddress: member?.address, running: this.#running[0] });
+  }
+
+  /** The certificate may be replaced during the wait. */
+  #present(): WaitingNode {
+    return { ...this.#own, certificateDate: this.#options.certificateDate?.() };
   }
 
   /** The group is stored only after `Init` has responded, so a full disk must be found before. */
@@ -569,7 +596,7 @@ class InitWaiter {
       );
     await this.#checkSpace(space);
     const nodes = await Promise.all(
-      members.map(async (member) => (member.id === id ? this.#own : await this.#describe(member, space))),
+      members.map(async (member) => (member.id === id ? this.#present() : await this.#describe(member, space))),
     );
     // The record uses this node's address from its own list. The other members have checked only the one in their
     // lists.
@@ -586,10 +613,12 @@ class InitWaiter {
   }
 
   /** The cluster id is a hash of the stores, so it is random, and two commands at different members agree on it. */
-  #record(nodes: readonly WaitingNode[], request: InitRequest, restored = this.#own.restored): Initialized {
+  #record(nodes: readonly WaitingNode[], request: InitRequest, sent?: SentBackup): Initialized {
     const { members, clusterId: wanted } = this.#options;
     const stores = nodes.map((node) => [node.id, node.store]).sort();
-    const cluster = wanted ?? clusterIdWithBackup(sha256Hex(JSON.stringify(['lol cluster 2', stores])), restored);
+    const random = sha256Hex(JSON.stringify(['lol cluster 2', stores]));
+    const start = sent?.fingerprint === undefined ? random : withSent(random, sent.fingerprint);
+    const cluster = wanted ?? clusterIdWithBackup(start, sent?.digest ?? this.#own.restored);
     const bound = nodes.find(({ boundTo = cluster }) => boundTo !== cluster);
     if (bound !== undefined)
       throw new IdentityMismatchError(
@@ -645,6 +674,10 @@ class InitWaiter {
           'give all the same',
       );
     if (node.id !== own.id) checkAdmits(node, this.#running[0] === 'Restore');
+    // Two members would choose different numbers for one cluster. Of two requests, at least one sees the other.
+    const renumbers = own.restored !== '' && this.#options.spool?.renumber !== undefined;
+    if (renumbers && node.id !== own.id && node.running !== undefined)
+      throw new UnavailableError(`${node.id} is restoring its backup too: try again`, 'not_applied');
     if (node.restored !== '' && node.restored !== own.restored)
       throw new InvalidArgumentError(
         own.restored === ''

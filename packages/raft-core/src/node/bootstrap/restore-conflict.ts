@@ -19,6 +19,24 @@ export function clusterIdWithBackup(random: string, restored: string): string {
   return (start + sha256Hex(JSON.stringify([start, restored]))).slice(0, 32);
 }
 
+/** If a client has sent the backup, only this many digits are random. The next ones identify what it has sent. */
+const DIGITS_BEFORE_SENT = 16;
+
+/**
+ * The `random` of a cluster whose backup a client has sent. The client cannot compute the digest, which depends on
+ * the app.
+ * @param fingerprint The SHA-256 of the bytes that were sent, in hexadecimal.
+ */
+export function withSent(random: string, fingerprint: string): string {
+  const start = random.slice(0, DIGITS_BEFORE_SENT);
+  return (start + sha256Hex(JSON.stringify(['sent', start, fingerprint]))).slice(0, RANDOM_DIGITS);
+}
+
+/** Whether the id of a cluster shows that it began with these bytes. An id from the options shows nothing. */
+export function beganWithSent(clusterId: string, fingerprint: string): boolean {
+  return clusterId.startsWith(withSent(clusterId, fingerprint));
+}
+
 /**
  * Why a waiting node must not join the cluster of `peer`; undefined if it may. That cluster may be left over from an
  * earlier attempt to restore. A node that joined it would drop its own backup.

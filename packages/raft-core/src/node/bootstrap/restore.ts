@@ -12,6 +12,7 @@ import {
   encodeResource,
   encodeSummedResource,
   openResource,
+  type ResourceHeader,
   type ResourceOptions,
   scanResource,
   versionOfResource,
@@ -102,12 +103,15 @@ export async function restoreDigest(clock: Clock, sources: ReadonlyMap<GroupId, 
   return parts.join('\n');
 }
 
-/** Copies a snapshot into the local store as the base of a new group, with the group's initial configuration. */
+/**
+ * Copies a snapshot into the local store as the base of a new group.
+ * @param initial The group's initial configuration, which may depend on the snapshot.
+ */
 export async function importSnapshot(
   store: SnapshotStore,
   clock: Clock,
   owner: SnapshotOwner,
-  configuration: Configuration,
+  initial: Configuration | ((header: ResourceHeader) => Configuration),
   source: RestoreSource,
   options: ResourceOptions = {},
 ): Promise<SnapshotRecord> {
@@ -116,6 +120,7 @@ export async function importSnapshot(
   try {
     const { index, term, time, checkpoint } = header;
     const { cluster, group } = owner;
+    const configuration = typeof initial === 'function' ? initial(header) : initial;
     const newHeader = { cluster, group, index, term, time, configuration, configurationIndex: 0, checkpoint };
     const nonce = drawNonce(() => clock.random(), checkpoint === undefined ? 'plain' : 'checkpoint');
     const writer = await store.create(owner, { index, term, nonce });

@@ -3,7 +3,7 @@ import { DeadlineExceededError, InvalidArgumentError, RaftError } from '../../mo
 import { groupId } from '../../model/ids.js';
 import type { Clock } from '../../ports/clock.js';
 import { abortable } from '../calls/abortable.js';
-import { readResourceHeader } from '../snapshots/format/resource.js';
+import { readResourceHeader, type ResourceHeader } from '../snapshots/format/resource.js';
 import type { WaitingNode } from './init-service.js';
 import { restoreDigest, type RestoreSource } from './restore.js';
 
@@ -17,10 +17,12 @@ export interface BackupSpool {
   /** @throws if the app cannot start from these bytes. */
   store(bytes: AsyncIterable<Uint8Array>, warn: (text: string) => void): Promise<RestoreSource>;
   /**
-   * Raises the index and term of the result of `store`, perhaps differently at each call. The cluster id does not
-   * depend on that, so an interrupted restore can be repeated.
+   * Raises the index and term of a backup, sent or the node's own, perhaps differently at each call. The cluster id
+   * does not depend on that, so an interrupted restore can be repeated.
    */
   readonly renumber?: ((source: RestoreSource) => Promise<RestoreSource>) | undefined;
+  /** The SHA-256 of the bytes that `store` has last received, in hexadecimal. */
+  readonly fingerprint?: (() => string) | undefined;
   /** The present step of the restore, for those who call the node. */
   readonly step?: (() => string) | undefined;
   /** Deletes what `store` has written. */
@@ -30,7 +32,8 @@ export interface BackupSpool {
 export interface SentBackup {
   readonly restore: RestoreSource;
   readonly digest: string;
-  readonly index: number;
+  readonly fingerprint: string | undefined;
+  readonly header: ResourceHeader;
   /** The bytes that each member must have free. */
   readonly space: number;
   readonly warnings: readonly string[];
@@ -60,7 +63,7 @@ export async function receiveBackup(
     const digest = await restoreDigest(clock, new Map([[groupId(group), () => abortable(stored(), signal)]]));
     const restore = (await spool.renumber?.(stored)) ?? stored;
     const header = await readResourceHeader(restore());
-    return { restore, digest, index: header.index, space: SPACE_FACTOR * size, warnings };
+    return { restore, digest, fingerprint: spool.fingerprint?.(), header, space: SPACE_FACTOR * size, warnings };
   } catch (cause) {
     // A client would not get the message of another kind of error.
     const code = cause instanceof RaftError ? cause.code : 'INVALID_ARGUMENT';

@@ -181,7 +181,7 @@ export class HostGroups {
         options.initial === 'existing'
           ? BLANK_CONFIGURATION
           : bootstrapConfiguration(options.members, group.settings, this.#version.toStore());
-      created.push(await prepareNewGroup(this.#ownerOf(id), configuration, group, options));
+      created.push(await prepareNewGroup(this.#ownerOf(id), configuration, group, options, true));
     }
     if (created.length > 0) await this.#deps.storage.write(created.map(({ write }) => write));
     for (const { stored: group } of created) stored.set(group.group, group);

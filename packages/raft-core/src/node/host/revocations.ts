@@ -17,7 +17,7 @@ type Groups = ReadonlyMap<GroupId, { readonly consensus: { readonly state: State
 export type RemovalTimes = (node: NodeId) => number | undefined;
 
 /** Certificates have whole seconds, so one from the second of the removal counts as newer. */
-function revokes(time: number | undefined, certificateDate: number): time is number {
+export function revokes(time: number | undefined, certificateDate: number): time is number {
   return time !== undefined && certificateDate + 1_000 <= time;
 }
 

@@ -9,6 +9,7 @@ const IMPORTED = 'kvs: an import from etcd is complete, or is refused';
 const PROTECTED = 'kvs: a protected store stays protected over an import';
 const LEFTOVER = 'rule 19: a restore never ends with the data of an earlier attempt';
 const SENT = 'rule 21: a backup that is sent is served completely, or not at all';
+const REVOKED = 'a revoked certificate stays revoked after a restore';
 const TOKENS = 'lock: tokens grow, also over a restore';
 
 /** Faults in bootstrapping a cluster from a backup, and in commands that need a newer cluster version. */
@@ -92,6 +93,28 @@ export const RESTORE: readonly Mutant[] = [
     'SPACE_FACTOR * size * 0',
   ),
   core('a-sent-backup-is-not-used', SENT, 'node/bootstrap/init', '{ ...record, restore: backup.restore }', 'record'),
+  core(
+    'a-restore-forgets-revocations',
+    REVOKED,
+    'node/bootstrap/restored-revocations',
+    '{ ...initial, removals }',
+    'initial',
+  ),
+  core(
+    'a-restore-begins-with-a-revoked-member',
+    REVOKED,
+    'node/bootstrap/restored-revocations',
+    'revoked.length === 0',
+    'revoked.length >= 0',
+  ),
+  core(
+    'a-moved-replica-revokes-after-a-restore',
+    REVOKED,
+    'node/bootstrap/restored-revocations',
+    'shardPolicy === undefined &&',
+    'shardPolicy === null &&',
+  ),
+  core('two-members-number-one-restore', TOKENS, 'node/bootstrap/init', 'if (renumbers && ', 'if (!renumbers && '),
   core('a-refused-backup-is-kept', SENT, 'node/bootstrap/init', 'await spool.clear();', ''),
   core(
     'another-bootstrap-follows-an-interrupted-restore',

@@ -121,8 +121,8 @@ export const START: readonly Mutant[] = [
     'init-restores-no-backup-beside-an-archive',
     'a backup can be restored while the archive has backups too',
     'init',
-    "this.#own.restored === '' && nodes.some",
-    'nodes.some',
+    'if (restore !== undefined) return this.#finish(',
+    'if (restore !== undefined && !nodes.some(({ hasArchive }) => hasArchive)) return this.#finish(',
   ),
   bootstrap(
     'a-store-opens-with-another-token',

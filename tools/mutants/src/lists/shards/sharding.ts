@@ -59,7 +59,7 @@ export const SHARDING: readonly Mutant[] = [
     'a-snapshot-drops-the-staged-backup',
     'a restore continues after a crash',
     'group/shard-app',
-    'return stagedSnapshot(this.#ownership.freeze(), app, () => backup.read());',
+    'return stagedSnapshot(this.#freeze(), app, () => backup.read());',
     'return shardSnapshot(this.#freeze(), app);',
   ),
   sharding(
