@@ -2,6 +2,14 @@
 export { areComparable, checkAt, decodeCheck, type Digest } from './node/comparison/check-entry.js';
 export { avalanche } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
+export {
+  beginsGroupsBackup,
+  encodeGroupsBackup,
+  type GroupsContents,
+  type GroupsSection,
+  readGroupsBackup,
+  verifyAnyBackup,
+} from './node/snapshots/format/groups-backup.js';
 export { readSessionTable } from './node/snapshots/format/read-session-table.js';
 export { classifyBatch } from './node/group/classify-batch.js';
 export { bootstrapConfiguration, isBootstrapRecord, clusterIdOf } from './node/bootstrap/bootstrap.js';

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import type { Calls } from '../command.js';
 import { changeCommands } from './members/change-commands.js';
+import { completeRestoreCommand } from './members/group-restore.js';
 import { canStopCommand } from './can-stop-command.js';
 import { compactCommand } from './compact-command.js';
 import { keepCommand } from './keep-command.js';
@@ -26,6 +27,7 @@ export function onlineCommands(calls: Calls): Command[] {
     versionCommand(calls),
     shardsCommand(calls),
     snapshotCommand(calls),
+    completeRestoreCommand(calls),
     compactCommand(calls),
     keepCommand(calls),
   ];

@@ -151,11 +151,6 @@ function checkCombinations(options: CheckedOptions & Pick<AppOptions, 'groups'>)
   const { transport, clientTransport, tls, tlsCert, tlsKey, tlsCa, tlsRequire, tlsNodeName } = options;
   if (options.clusterId !== undefined && options.restore !== undefined)
     throw new InvalidArgumentError('restore makes a new cluster, so it takes no clusterId');
-  if (options.groups !== undefined && options.backup?.restoreIfEmpty === true)
-    throw new InvalidArgumentError(
-      'backup.restoreIfEmpty would restore only main, and the other groups would begin empty: remove it, and restore ' +
-        'by hand (docs/reference/groups.md#backups)',
-    );
   if (options.statusPage === true && options.http === undefined)
     throw new InvalidArgumentError('statusPage needs http, which says where to serve it, such as http: 9464');
   if ((transport === undefined) !== (clientTransport === undefined))

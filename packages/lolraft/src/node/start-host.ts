@@ -41,7 +41,7 @@ export interface NodeHealth {
 
 /** What a kind of app supplies to its node. */
 export interface AppKind
-  extends Pick<RunOptions['backup'], 'openApp' | 'dateOf' | 'restorePlan'>,
+  extends Pick<RunOptions['backup'], 'openApp' | 'dateOf' | 'restorePlan' | 'stagedGroups'>,
     Pick<RunOptions, 'appName'> {
   /** A group that all initial members run. */
   readonly group: string;
@@ -122,6 +122,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
         openApp: kind.openApp,
         dateOf: kind.dateOf,
         restorePlan: kind.restorePlan,
+        stagedGroups: kind.stagedGroups,
         openSent: (sent, warn) => kind.openBackup(sent, warn),
         async open(stored, fetch) {
           checkShards(stored, kind.group, stores.name, source !== undefined);

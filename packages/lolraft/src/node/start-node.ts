@@ -27,7 +27,7 @@ export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
 }
 
 /** Hooks that a kind of app may add to the startup and shutdown of its node. */
-export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'restorePlan' | 'appName'> {
+export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'restorePlan' | 'appName' | 'stagedGroups'> {
   /** Throws if the app must not start from this backup. */
   readonly checkBackup: (snapshot: StoredSnapshot) => MaybePromise<unknown>;
   /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
@@ -46,6 +46,7 @@ export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'rest
   readonly lastMigration?: AppParts['lastMigration'];
   readonly replicatesChanges?: AppParts['replicatesChanges'];
   readonly services?: AppParts['services'];
+  readonly otherGroups?: AppParts['otherGroups'];
   /** Called once the host listens. Returns what a shutdown calls before the host closes. */
   readonly attach?: () => Promise<() => void>;
 }
@@ -85,6 +86,7 @@ export async function startNode<C, R, Q, A>(
     dateOf: lifecycle.dateOf,
     restorePlan: lifecycle.restorePlan,
     appName: lifecycle.appName,
+    stagedGroups: lifecycle.stagedGroups,
     openBackup: (file) => openBackup(file, lifecycle.checkBackup, lifecycle.importFile),
     async compose() {
       const app = await serving();
@@ -95,6 +97,7 @@ export async function startNode<C, R, Q, A>(
         notes: lifecycle.notes ?? [],
         readiness: lifecycle.readiness ?? [],
         overview: lifecycle.overview,
+        otherGroups: lifecycle.otherGroups,
         lastMigration: lifecycle.lastMigration,
         replicatesChanges: lifecycle.replicatesChanges,
         metrics: () => (lifecycle.metrics === undefined ? [] : [lifecycle.metrics]),

@@ -11,6 +11,7 @@ import type {
 import type { AppOverview, StatusSource } from '@lolraft/raft-client/internal';
 import type { LastMigration, ResourceHeader } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
+import type { GroupSource } from '../archive/group-backups.js';
 import type { Barrier } from '../health/catch-up.js';
 import type { Check } from '../health/check.js';
 import type { Placement } from '../health/placement.js';
@@ -55,6 +56,8 @@ export interface AppParts {
         options?: { readonly onSaved?: (headers: readonly ResourceHeader[]) => void },
       ) => AsyncIterable<SnapshotPart>)
     | undefined;
+  /** @internal For a node of `start` with the option `groups`: what its continuous backup needs of them. */
+  readonly otherGroups?: GroupSource | undefined;
   /** With `placedGroup`: which groups the node needs to be ready. Default: all that it runs. */
   placement?(): Placement;
   /**

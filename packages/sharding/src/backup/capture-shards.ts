@@ -1,4 +1,5 @@
 import type { RaftClient } from '@lolraft/raft-client';
+import { nameGroup } from '@lolraft/raft-client/internal';
 import { AppError, type ErrorCode, RaftError, UnavailableError } from '@lolraft/raft-core';
 import type { ShardClient } from '../client/shard-client.js';
 import { encodeFrame } from '../frame.js';
@@ -6,7 +7,6 @@ import { NOT_HERE } from '../group/not-here.js';
 import { decodeShardResponse } from '../group/orders.js';
 import type { Key, KeyRange } from '../keys/key-range.js';
 import { CAPTURE_SERVICE, type CapturedGroup, type CaptureRequest, MAX_EFFECT_HOLD } from './capture-service.js';
-import { nameGroup } from './name-group.js';
 import { awaitLeader, readMap, type ReadShardsOptions, type Visit } from './read-shards.js';
 
 /** Milliseconds for all attempts to capture the shards between elections and moves. */

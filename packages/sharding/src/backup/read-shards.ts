@@ -1,5 +1,6 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { AppError, RaftError, type SnapshotPart, UnavailableError } from '@lolraft/raft-core';
+import { bytesOfParts, nameGroup, saveGroup } from '@lolraft/raft-client/internal';
+import { AppError, RaftError, UnavailableError } from '@lolraft/raft-core';
 import { forwarded, warnOfUnknownOptions, openResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
 import { type ShardMap, shardsOf } from '../directory/shard-map.js';
@@ -7,7 +8,6 @@ import { NOT_HERE } from '../group/not-here.js';
 import { decodeShardResponse, encodeShardQuery, type MoveStatus } from '../group/orders.js';
 import { openShardState } from '../group/shard-snapshot.js';
 import { ALL_KEYS, holdsKey, type Key, type KeyRange } from '../keys/key-range.js';
-import { nameGroup } from './name-group.js';
 
 export interface ReadShardsOptions {
   /** Milliseconds for each shard. */
@@ -120,11 +120,7 @@ async function readShard(
 ): Promise<ShardSnapshot> {
   try {
     const index = await confirmKey(group, key, options);
-    const node = await group.upToDateNode(options);
-    const divergence = onDivergence && (await group.status(node, options)).divergence;
-    if (divergence !== undefined) onDivergence?.(divergence.message);
-    await group.takeSnapshot(node, options);
-    const { header, state, close } = await openResource(bytesOf(group.readSnapshot(node, forwarded(options))));
+    const { header, state, close } = await openResource(bytesOfParts(saveGroup(group, { ...options, onDivergence })));
     try {
       if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
       const { shard, app } = await openShardState(state);
@@ -149,10 +145,6 @@ function rangeAround(held: readonly KeyRange[], key: Key): KeyRange {
   const range = held.find((one) => holdsKey(one, key));
   if (range === undefined) throw new AppError(NOT_HERE, 'another group serves these keys: look at the map of shards');
   return range;
-}
-
-async function* bytesOf(parts: AsyncIterable<SnapshotPart>): AsyncGenerator<Uint8Array, void, undefined> {
-  for await (const { bytes } of parts) yield bytes;
 }
 
 /** Milliseconds for each shard of a scheduled backup. */

@@ -2,5 +2,4 @@
 export { GROUP_ELSEWHERE, NOT_HERE } from '../group/not-here.js';
 export { addressesOf, mapAt } from './host-maps.js';
 export { RelayTransport } from '../relay/relay-transport.js';
-export { nameGroup } from '../backup/name-group.js';
 export { keyAfter, rangeOf, isEmptyRange, holdsKey, commonRange, ALL_KEYS } from '../keys/key-range.js';

@@ -3,7 +3,7 @@ import type { Connection } from '@lolraft/cli';
 import { KvsClient, NotOnShardsError } from '@lolraft/kvs-client';
 import type { SnapshotCollector } from '@lolraft/cli/serve';
 import { DeadlineExceededError } from '@lolraft/raft-core';
-import { nameGroup } from '@lolraft/sharding/client/internal';
+import { nameGroup } from '@lolraft/raft-client/internal';
 
 /** The backup source with which the command line saves a sharded store. Undefined if the store has no shards. */
 export async function shardedBackupSource(connection: Connection): Promise<SnapshotCollector | undefined> {

@@ -1,6 +1,6 @@
 import { dateOfEntry } from '@lolraft/app/internal';
 import { openBucket } from '@lolraft/cli/backup/internal';
-import { findRestorePoint, isArchive, openArchive, requestFor, withRequest } from '@lolraft/node/internal';
+import { findClusterPoint, isArchive, openArchive, requestFor, withRequest } from '@lolraft/node/internal';
 import type { OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { ClusterRestore } from './cluster-restore.js';
@@ -23,7 +23,7 @@ export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: stri
   using opened = await openArchive(from, openBucket);
   const init = new ClusterInit(call);
   const waiting = await Promise.all(call.endpoints.map((address) => init.waitingAt(address)));
-  const point = await findRestorePoint(opened.archive, target, {
+  const point = await findClusterPoint(opened.archive, target, {
     label: { name: waiting.find((node) => node !== undefined)?.name },
     dateOf: dateOfEntry,
     onProgress: (text) => terminal.progress(text),

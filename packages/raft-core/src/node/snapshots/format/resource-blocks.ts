@@ -1,7 +1,7 @@
 import { ChunkReader } from '../../../internal/chunk-reader.js';
 import { combineCrc32c, crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
-import { MANIFEST_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
+import { SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
 import { errorWithReason } from '../../../model/reason.js';
 import type { SavedSnapshot } from '../../../ports/snapshots.js';
 
@@ -18,6 +18,7 @@ import type { SavedSnapshot } from '../../../ports/snapshots.js';
  * Order: one `Header`, `Sessions` up to an empty one, any number of `State`, one `End` with the state's size in bytes.
  *
  * Version 1 is a snapshot, 2 a checkpoint, and 3 a manifest of parts. Peers and backups get only version 1.
+ * Version 4 is a backup of several groups: see `groups-backup.ts`.
  */
 export const BlockKind = {
   /** The `ResourceHeader` as JSON. */
@@ -42,6 +43,7 @@ export const MAX_BLOCK_BYTES = 1024 * 1024;
 const MAGIC = Uint8Array.of(0x6c, 0x6f, 0x6c, 0x73, 0x6e, 0x61, 0x70, SNAPSHOT_VERSION);
 /** The files of `snapshot-fs` begin with the same name, and have this byte in place of a version. */
 const STORE_FILE_MARK = 0x0a;
+export const GROUPS_VERSION = 4;
 
 export function encodeMagic(version = SNAPSHOT_VERSION): Uint8Array {
   return Uint8Array.of(...MAGIC.subarray(0, -1), version);
@@ -111,9 +113,13 @@ function checkMagic(found: Uint8Array, otherVersion: number | undefined): void {
   const version = found[name] ?? 0;
   if (version === 0) throw new CorruptionError('a snapshot has no version');
   if (version === SNAPSHOT_VERSION || version === otherVersion) return;
-  if (version > MANIFEST_VERSION && version !== STORE_FILE_MARK)
+  if (version === GROUPS_VERSION)
     throw new UnknownEntryError(
-      `a snapshot has version ${version}, and this build knows up to ${MANIFEST_VERSION}: run a newer build`,
+      'this backup has several groups: restore it into empty nodes with the option groups, or save one with --group',
+    );
+  if (version > GROUPS_VERSION && version !== STORE_FILE_MARK)
+    throw new UnknownEntryError(
+      `a snapshot has version ${version}, and this build knows up to ${GROUPS_VERSION}: run a newer build`,
     );
   throw errorWithReason(
     UnknownEntryError,

@@ -40,6 +40,8 @@ export interface ResourceHeader {
   readonly checkpoint?: CheckpointHeader | undefined;
   /** @internal The keys at which shards began, if the state was joined from them. Older builds ignore it. */
   readonly splitKeys?: readonly string[] | undefined;
+  /** @internal Only in a backup: its cluster had no other group. Older builds write none, and ignore it. */
+  readonly isOnlyGroup?: true | undefined;
 }
 
 export interface ResourceOptions {
@@ -106,6 +108,7 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       ...(checks !== undefined && { checks }),
       ...(checkpoint !== undefined && { checkpoint }),
       ...(splitKeys !== undefined && { splitKeys }),
+      ...(parsed['isOnlyGroup'] === true && { isOnlyGroup: true }),
     };
   } catch (error) {
     if (error instanceof UnknownEntryError) throw error;

@@ -1,0 +1,88 @@
+// What this node knows of the restore of its cluster. `staged-groups.ts` of the package node has the rules.
+import type { Check } from '@lolraft/node';
+import { isRestoreComplete, type RestoreRecord, type RestoreState, type StagedGroups } from '@lolraft/node/internal';
+import { groupsText } from '@lolraft/raft-client/internal';
+import { type GroupId, RESTORE_GAP } from '@lolraft/raft-core';
+import type { Report } from './report.js';
+
+export const STILL_RESTORING = 'the cluster is still restoring its groups';
+const ADVICE =
+  'so no group begins empty. Restore each by createGroup with restore, and then run "raftctl complete-restore"';
+export const MAY_LACK_GROUPS = `the cluster began with a backup that may lack groups, ${ADVICE}`;
+
+export const isRestoring = (reports: readonly Report[]): boolean => reports.some(({ restore }) => restore === 'pending');
+
+/** @param reports of all nodes. */
+export function mayLackGroups(reports: readonly Report[]): boolean {
+  return !isRestoreComplete(reports.map(({ restore }) => restore));
+}
+
+export class RestoreGate {
+  /** What the other nodes last reported, while this one is `unknown`. */
+  seen: 'restoring' | 'nothing' | undefined;
+  /** The groups that this node has yet to restore. */
+  readonly unrestored = new Set<GroupId>();
+  readonly #staged: StagedGroups;
+  readonly #mainIndex: () => number;
+  #record: RestoreRecord | undefined;
+  /** The end of the load, and of all writes so far. */
+  #stored: Promise<void> | undefined;
+
+  /** @param mainIndex returns the index of the configuration of `main`. */
+  constructor(staged: StagedGroups, mainIndex: () => number) {
+    this.#staged = staged;
+    this.#mainIndex = mainIndex;
+  }
+
+  /** Undefined until `main` has a configuration from its log. */
+  get isRestored(): boolean | undefined {
+    const index = this.#mainIndex();
+    return index === 0 ? undefined : index >= RESTORE_GAP;
+  }
+
+  /** Whether groups may still appear. Clients wait for them. */
+  get isRestoring(): boolean {
+    const state = this.isRestored === false ? undefined : this.#record?.state;
+    return state === 'pending' || (state === 'unknown' && this.isRestored === true && this.seen !== 'nothing');
+  }
+
+  /** @throws {CorruptionError} */
+  async read(): Promise<RestoreRecord | undefined> {
+    await (this.#stored ??= this.#load());
+    return this.#record;
+  }
+
+  async state(): Promise<RestoreState | undefined> {
+    const record = await this.read();
+    return this.isRestored === false ? undefined : record?.state;
+  }
+
+  /** A complete restore stays complete. */
+  async write(record: RestoreRecord | undefined): Promise<void> {
+    await this.read();
+    const written = Promise.resolve(this.#stored).then(async () => {
+      if (this.#record?.state === 'complete') return;
+      await this.#staged.write(record);
+      this.#record = record;
+    });
+    this.#stored = Promise.allSettled([written]).then(() => undefined);
+    await written;
+  }
+
+  readonly note: Check = {
+    name: 'groupRestore',
+    problem: () => {
+      const { state, contents } = (this.isRestored === true && this.#record) || {};
+      if (state === 'pending') return `${STILL_RESTORING}: ${this.unrestored.size} are left. Read the log if that lasts`;
+      if (state === 'partial' && contents?.listsAll === true)
+        return `the restored archive had no backup of ${groupsText(contents.missing)}, ${ADVICE}`;
+      return state === 'partial' || (state === 'unknown' && this.seen === 'nothing') ? MAY_LACK_GROUPS : undefined;
+    },
+  };
+
+  async #load(): Promise<void> {
+    this.#record = await this.#staged.read();
+    for (const id of this.#record?.state === 'pending' ? (this.#record.contents?.saved ?? []) : [])
+      if (this.#staged.has(id)) this.unrestored.add(id);
+  }
+}
