@@ -13,17 +13,19 @@ import type { RaftClient } from './raft-client.js';
 export interface SaveGroupOptions {
   /** Milliseconds for the snapshot. */
   readonly timeout: number;
+  /** Milliseconds for the search for a leader. Default: the client's own timeout. */
+  readonly leaderTimeout?: number | undefined;
   readonly signal: AbortSignal;
   /** Called if the snapshot comes from a replica that differs from the others of its group. */
   readonly onDivergence?: ((message: string) => void) | undefined;
 }
 
-/** A new snapshot of a group. The client's own timeout limits the search for a leader. @throws {RaftError} */
+/** A new snapshot of a group. @throws {RaftError} */
 export async function* saveGroup(
   group: RaftClient,
-  { timeout, signal, onDivergence }: SaveGroupOptions,
+  { timeout, leaderTimeout, signal, onDivergence }: SaveGroupOptions,
 ): AsyncGenerator<SnapshotPart, void> {
-  const node = await group.upToDateNode({ signal });
+  const node = await group.upToDateNode({ signal, timeout: leaderTimeout });
   const divergence = onDivergence && (await group.status(node, { timeout, signal })).divergence;
   if (divergence !== undefined) onDivergence?.(divergence.message);
   await group.takeSnapshot(node, { timeout, signal });

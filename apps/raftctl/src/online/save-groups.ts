@@ -5,6 +5,7 @@ import { DEFAULT_GROUP, InvalidArgumentError } from '@lolraft/raft-core';
 import type { OnlineCall } from '../command.js';
 import { findAllGroups } from './find-groups.js';
 import { hasGroupsOption } from './members/all-groups.js';
+import { runsGroups } from './members/group-restore.js';
 
 type Saving = Parameters<typeof saveSnapshot>;
 
@@ -19,7 +20,8 @@ export async function saveAllGroups(
   const { client, endpoints, options, terminal } = call;
   const { running, stopped } = await findAllGroups(client, options.node === undefined ? endpoints : [options.node]);
   const found = await Promise.all((running.get(DEFAULT_GROUP) ?? []).map((node) => hasGroupsOption(client, node)));
-  if (!found.includes(true)) return undefined;
+  // A failed listing must not pass for a cluster without groups.
+  if (!(found.length === 0 && options.node === undefined ? await runsGroups(call) : found.includes(true))) return undefined;
   if (options.node === undefined) {
     const onGroup = (done: number, all: number): void => terminal.progress(`${done} of ${all} groups`);
     const warn = (text: string): void => terminal.note(`raftctl: warning: ${text}`);

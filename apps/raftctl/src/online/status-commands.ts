@@ -16,7 +16,6 @@ import {
   asStated,
   warningOf,
   problemToJson,
-  withUncovered,
 } from '@lolraft/raft-client/internal';
 import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
 import { Command } from 'commander';
@@ -24,7 +23,7 @@ import type { Calls, OnlineCall } from '../command.js';
 import { configurationOf } from '../membership/configuration.js';
 import { declarationOf } from '../membership/declared.js';
 import { tolerance } from '../membership/steps.js';
-import { findAllGroups, isGroupElsewhere } from './find-groups.js';
+import { isGroupElsewhere } from './find-groups.js';
 import { hasShards } from './shards/has-shards.js';
 import { surveyNodes, requireResponse } from './nodes.js';
 import { groupLines } from './group-table.js';
@@ -83,14 +82,6 @@ async function withoutOtherHosts(call: OnlineCall, found: StatusOfGroups): Promi
   return groupStatus({ answers: own, best });
 }
 
-/** Each group's status has the node's backup. Without shards, that covers only the default group, if it exists. */
-async function withBackupOfNamed(call: OnlineCall, found: StatusOfGroups): Promise<StatusOfGroups> {
-  const { namedGroup = DEFAULT_GROUP, client, connection, endpoints } = call;
-  const backup = found.backup && withUncovered(found.backup, [namedGroup]);
-  if (namedGroup === DEFAULT_GROUP || backup?.uncovered === undefined || (await hasShards(connection))) return found;
-  return (await findAllGroups(client, endpoints)).running.has(DEFAULT_GROUP) ? { ...found, backup } : found;
-}
-
 /** No node knows this certificate. */
 function ownCertificateProblems({ options: { tlsCert } }: OnlineCall): Problem[] {
   // A pipe has been read already.
@@ -106,7 +97,7 @@ async function status(call: OnlineCall<{ readonly strict?: true }>): Promise<num
   for (const { text } of own) call.terminal.note(`raftctl: warning: ${text}`);
   const found = await healthReport(async () => {
     const all = await withOtherGroups(call, await statusOf(call));
-    const surveyed = await withBackupOfNamed(call, await withoutOtherHosts(call, all));
+    const surveyed = await withoutOtherHosts(call, all);
     return { ...surveyed, problems: [...surveyed.problems, ...own] };
   });
   const { nodes, shards, problems, isHealthy, mayFail, backup = { state: 'unknown' }, backupLine, summary } = found;

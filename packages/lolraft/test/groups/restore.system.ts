@@ -46,7 +46,7 @@ describe('the restore of a group', () => {
     expect(namesOf(node)).to.deep.equal(['anna', 'copy-1', 'copy-2', 'main']);
   });
 
-  it('is still possible after a restore of main, which creates no empty group in silence', async () => {
+  it('is still possible after a restore of main, which creates no empty group', async () => {
     mkdirSync(nodes.path('archive'));
     const options = { groups: ['eu'], backup: { to: nodes.path('archive') } };
     const old = await cluster.start('n1', options);
@@ -55,11 +55,12 @@ describe('the restore of a group', () => {
     await cluster.deleteDisk('n1');
 
     const node = await cluster.start('n1', { ...options, restore: main });
-    await nodes.logged(/began with a backup, so the option groups creates no group.*group: eu/);
+    await nodes.logged(/began with a backup that may lack groups/);
     expect(namesOf(node)).to.deep.equal(['main']);
     await node.createGroup('eu', { restore: eu });
     expect([await append(node, 'main', '!'), await append(node, 'eu', '!')]).to.deep.equal(['main!', 'eu!']);
-    await node.createGroup('us');
-    expect(nodes.output).to.include('This group begins empty (group: us)');
+    const restarted = await cluster.restart('n1', options);
+    expect((await failure(restarted.createGroup('us', { timeout: 500 }))).message).to.include('complete-restore');
+    expect(namesOf(restarted)).to.deep.equal(['eu', 'main']);
   });
 });

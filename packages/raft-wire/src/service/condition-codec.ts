@@ -35,11 +35,16 @@ export function conditionToProto({ problems = [], date, backup, ready, lastMigra
 /** @throws {ProtocolError} */
 export function conditionFromProto({ problems: sent, date, backup, ready, lastMigration }: Fields): HostCondition {
   const problems = (sent ?? []).slice(0, MAX_PROBLEMS).map(checkFromProto);
-  const age = backup?.age;
+  const { age, groupsAge } = backup ?? {};
   return {
     ...(problems.length > 0 && { problems }),
     ...(typeof date === 'number' && Number.isFinite(date) && { date }),
-    ...(backup && { backup: typeof age === 'number' ? { age: measured('the age of the backup', age) } : {} }),
+    ...(backup && {
+      backup: {
+        ...(typeof age === 'number' && { age: measured('the age of the backup', age) }),
+        ...(typeof groupsAge === 'number' && { groupsAge: measured("the age of the groups' backups", groupsAge) }),
+      },
+    }),
     ...(typeof ready === 'boolean' && { ready }),
     ...(lastMigration && { lastMigration: cutMigration(scalars(lastMigration)) }),
   };

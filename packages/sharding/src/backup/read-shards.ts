@@ -120,7 +120,8 @@ async function readShard(
 ): Promise<ShardSnapshot> {
   try {
     const index = await confirmKey(group, key, options);
-    const { header, state, close } = await openResource(bytesOfParts(saveGroup(group, { ...options, onDivergence })));
+    const parts = saveGroup(group, { ...options, leaderTimeout: options.timeout, onDivergence });
+    const { header, state, close } = await openResource(bytesOfParts(parts));
     try {
       if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
       const { shard, app } = await openShardState(state);

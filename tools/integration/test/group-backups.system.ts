@@ -1,0 +1,247 @@
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { text } from 'node:stream/consumers';
+import { connectionOf } from '@lolraft/cli';
+import { type RaftApp, RESTORE_GAP } from '@lolraft/raft-core';
+import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { run } from '@lolraft/raftctl';
+import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { type RaftAppNode, type RaftAppStartOptions, start } from 'lolraft';
+import { afterEach, beforeEach, describe, it } from 'mocha';
+
+const IDS = ['n1', 'n2', 'n3'];
+/** The groups whose app fails to take a snapshot, and those whose serving instance cannot be made. */
+const [unsavable, unopenable] = [new Set<string>(), new Set<string>()];
+
+/** Its state is the last command. */
+function register({ group, folder }: { readonly group: string; readonly folder: string }): RaftApp {
+  if (unopenable.has(group) && path.basename(folder).startsWith('group-')) throw new Error('not now');
+  let state = '';
+  return {
+    apply: (commands) => commands.map(({ payload }) => Buffer.from((state = Buffer.from(payload).toString()))),
+    query: () => Buffer.from(state),
+    async install(snapshot) {
+      state = snapshot === undefined ? '' : await text(snapshot.read());
+    },
+    snapshot() {
+      const bytes = Buffer.from(state);
+      return {
+        async *read() {
+          if (unsavable.has(group)) throw new Error('secret');
+          yield bytes;
+        },
+      };
+    },
+  };
+}
+
+describe('the backup of a cluster with groups', function () {
+  this.timeout(120_000);
+  let cluster: LocalCluster<RaftAppNode>;
+  type Options = Partial<RaftAppStartOptions>;
+  const node = (id = 'n1'): RaftAppNode => cluster.nodes.get(id) ?? expect.fail(`${id} does not run`);
+  const write = (group: string, value: string) => node().group(group).write(Buffer.from(value));
+  const read = async (group: string, id = 'n1'): Promise<string> =>
+    Buffer.from(await node(id).group(group).read(new Uint8Array())).toString();
+  const backup = (more: object = {}): Options => ({ backup: { to: cluster.path('archive'), logInterval: 200, ...more } });
+  const archived = (pattern: RegExp): string[] =>
+    readdirSync(cluster.path('archive'), { recursive: true, encoding: 'utf8' }).filter((name) => pattern.test(name));
+  const backupsOf = (group: string): string[] => archived(new RegExp(`^groups.*[/\\\\]${group}[/\\\\]\\d+-\\d+-\\d+$`));
+
+  async function votersOf(group: string): Promise<string[]> {
+    const { members } = (await node().client.group(group).status()).membership;
+    return members.flatMap(({ id, role }) => (role === 'voter' ? hostOfReplica(id) : [])).sort();
+  }
+
+  async function raftctl(...args: string[]): Promise<{ code: number; said: string }> {
+    const lines: string[] = [];
+    const print = (line: string): void => void lines.push(line);
+    const terminal = {
+      isWatched: false,
+      canAsk: false,
+      drained: () => Promise.resolve(),
+      print,
+      note: print,
+      progress: () => undefined,
+      ask: () => Promise.resolve(''),
+    };
+    const code = await run([...args, '--endpoints', cluster.members['n1'] ?? ''], { terminal, connect: connectionOf });
+    return { code, said: lines.join('\n') };
+  }
+
+  async function succeeds(...args: string[]): Promise<string> {
+    const { code, said } = await raftctl(...args);
+    expect(code, said).to.equal(0);
+    return said;
+  }
+
+  async function startAll(options: Options = {}): Promise<void> {
+    const base = { cluster: 'tenants', app: register, groups: [], consensus: { rest: true }, timeout: 60_000 };
+    const startOne = async (id: string) => cluster.adopt(await start({ ...cluster.options(id), ...base, ...options }));
+    await Promise.all(Object.keys(cluster.members).map(startOne));
+  }
+
+  async function setMembers(ids: readonly string[]): Promise<void> {
+    const ports = await freePorts(ids.length);
+    cluster.members = Object.fromEntries(ids.map((id, i) => [id, `ws://127.0.0.1:${ports[i]}`]));
+  }
+
+  async function loseAllDisks(): Promise<void> {
+    const ids = Object.keys(cluster.members);
+    await Promise.all(ids.map((id) => cluster.stop(id)));
+    for (const id of ids) rmSync(cluster.path(id), { recursive: true });
+  }
+
+  /** @returns what `init` has said. */
+  async function restore(from: readonly string[], options: Options = {}): Promise<string> {
+    const [said] = await Promise.all([succeeds('init', '--from', ...from), startAll({ bootstrap: 'manual', ...options })]);
+    return said;
+  }
+
+  async function createWithData(...groups: string[]): Promise<void> {
+    await Promise.all(groups.map((group) => node().createGroup(group).then(() => write(group, `of ${group}`))));
+  }
+
+  async function save(): Promise<string> {
+    const file = cluster.path('all.backup');
+    await succeeds('snapshot', 'save', file, '--force');
+    return file;
+  }
+
+  beforeEach(async () => {
+    cluster = new LocalCluster<RaftAppNode>();
+    for (const set of [unsavable, unopenable]) set.clear();
+    mkdirSync(cluster.path('archive'));
+    await setMembers(['n1']);
+  });
+  afterEach(() => cluster[Symbol.asyncDispose]());
+
+  it('restores 100 groups from a file, and then from the archive, each with its data and members', async () => {
+    const tenants = Array.from({ length: 98 }, (_, i) => `t${i}`);
+    await setMembers(IDS);
+    await startAll();
+    await createWithData(...tenants, 'gone');
+    await node('n2').createGroup('Pair_1', { members: ['n2', 'n3'] });
+    await node('n3').createGroup('solo', { members: ['n3'] });
+    for (const group of ['main', 'Pair_1', 'solo']) await write(group, `of ${group}`);
+    await node().deleteGroup('gone');
+    const check = async (restores: number): Promise<void> => {
+      for (const group of ['main', 'Pair_1', 'solo', ...tenants]) expect(await read(group)).to.equal(`of ${group}`);
+      for (const group of tenants) expect(await votersOf(group)).to.deep.equal(IDS);
+      expect([await votersOf('Pair_1'), await votersOf('solo')]).to.deep.equal([['n2', 'n3'], ['n3']]);
+      expect((await write('t7', 'of t7')).index).to.be.above(restores * RESTORE_GAP);
+      expect(await node('n2').createGroup('gone')).to.equal(false);
+      expect(await node('n2').createGroup(`new-${restores}`)).to.equal(true);
+    };
+    const file = await save();
+    await loseAllDisks();
+    expect(await restore([file], backup())).not.to.include('complete-restore');
+    await check(1);
+    await until(async () => /^backup: .* old; other groups up to .* old$/m.test((await raftctl('status')).said), 'ages');
+    await until(() => backupsOf('new-2d1').length > 0, 'the new group is archived');
+    await loseAllDisks();
+    await restore([cluster.path('archive')], backup());
+    await check(2);
+  }).timeout(300_000);
+
+  it('goes on after a restart, and meanwhile makes no group empty and no backup', async () => {
+    await startAll();
+    await createWithData('anna', 'bert');
+    const file = await save();
+    await loseAllDisks();
+    unopenable.add('anna');
+    const starting = startAll({ bootstrap: 'manual' });
+    const { code, said } = await raftctl('init', '--from', file, '--timeout', '4s');
+    await starting;
+    expect([code === 0, said.includes('1 groups are left')], said).to.deep.equal([false, true]);
+    expect((await raftctl('snapshot', 'save', cluster.path('early'))).said).to.include('still restores');
+    expect((await raftctl('complete-restore')).code).not.to.equal(0);
+    await cluster.stop('n1');
+    rmSync(file);
+    unopenable.clear();
+    await startAll({ groups: ['anna'] });
+    expect(await node().createGroup('anna')).to.equal(true);
+    expect([await read('anna'), await read('bert')]).to.deep.equal(['of anna', 'of bert']);
+  });
+
+  it('restores by the option restore on all members, and by restoreIfEmpty', async () => {
+    await startAll();
+    await createWithData('anna', 'bert');
+    const file = await save();
+    await loseAllDisks();
+    await setMembers(IDS);
+    await startAll({ restore: file, groups: ['anna'], ...backup() });
+    expect([await read('anna', 'n2'), await read('bert', 'n3')]).to.deep.equal(['of anna', 'of bert']);
+    await until(() => archived(/^verified.*\d$/).some((name) => name.split(path.sep).length === 3), 'main is archived');
+    await loseAllDisks();
+    await startAll({ groups: ['anna'], ...backup({ restoreIfEmpty: true }) });
+    expect([await read('anna', 'n3'), await read('bert')]).to.deep.equal(['of anna', 'of bert']);
+  });
+
+  it('reports a group that cannot be saved, saves the others, and never brings it back empty', async () => {
+    unsavable.add('bad');
+    await startAll(backup());
+    await createWithData('bad', 'good');
+    expect((await raftctl('snapshot', 'save', cluster.path('file'))).said).to.include('group bad cannot be saved');
+    expect(readdirSync(cluster.path('.')).filter((name) => name.includes('file'))).to.deep.equal([]);
+    await until(async () => (await raftctl('status')).said.includes('gets no backup of group bad'), 'status warns');
+    expect(backupsOf('good')).to.have.length(1);
+    await loseAllDisks();
+    const said = await restore([cluster.path('archive')]);
+    expect(said).to.include('no backup of group bad').and.to.include('complete-restore');
+    const [refused] = await Promise.allSettled([node().createGroup('bad', { timeout: 300 })]);
+    expect(refused).to.nested.include({ 'reason.code': 'UNAVAILABLE' });
+    await succeeds('complete-restore');
+    expect(await node().createGroup('bad')).to.equal(true);
+  });
+
+  it('restores the last backup before a date, leaves out a deleted group, and prunes', async () => {
+    await startAll(backup({ every: '500ms', keep: 2, retention: '1h' }));
+    await createWithData('anna', 'bert');
+    const savedAfter = (date: number, group: string): Promise<void> =>
+      until(() => backupsOf(group).filter((name) => Number.parseInt(path.basename(name), 10) > date).length > 0, group);
+    const written = Date.now();
+    await Promise.all(['anna', 'bert'].map((group) => savedAfter(written + 100, group)));
+    // Backups at such short intervals are thinned out, but the first of a period stays.
+    const at = new Date().toISOString();
+    const [first] = backupsOf('anna').sort();
+    await write('anna', 'later');
+    await node().deleteGroup('bert');
+    await savedAfter(Date.now() + 2_500, 'anna');
+    expect(backupsOf('anna')).to.include(first).and.to.have.length.below(6);
+    await loseAllDisks();
+    await restore([cluster.path('archive')]);
+    expect([await read('anna'), await node().createGroup('bert')]).to.deep.equal(['later', false]);
+    await loseAllDisks();
+    await restore([cluster.path('archive'), '--at', at]);
+    expect([await read('anna'), await read('bert')]).to.deep.equal(['of anna', 'of bert']);
+  });
+
+  it('refuses a file that is cut short, and nodes without the option groups', async () => {
+    await startAll();
+    await createWithData('anna');
+    const file = await save();
+    expect(await succeeds('snapshot', 'info', file)).to.match(/other groups +1/);
+    expect((await raftctl('snapshot', 'save', '-', '--node', cluster.members['n1'] ?? '')).said).to.include('group anna');
+    const short = cluster.path('short');
+    writeFileSync(short, readFileSync(file).subarray(0, -30));
+    expect((await raftctl('snapshot', 'info', short)).code).not.to.equal(0);
+    await loseAllDisks();
+    const starting = startAll({ bootstrap: 'manual', groups: undefined });
+    expect((await raftctl('init', '--from', short)).said).to.include('not a complete backup');
+    expect((await raftctl('init', '--from', file)).said).to.include('start each node with the option groups');
+    await Promise.all([succeeds('init'), starting]);
+  });
+
+  it('needs no further command after a backup of a cluster that had no other group', async () => {
+    await startAll();
+    await write('main', 'alone');
+    const file = await save();
+    // The version of the format that 0.4.0 reads.
+    expect(readFileSync(file)[7]).to.equal(1);
+    await loseAllDisks();
+    await restore([file], { groups: ['anna'] });
+    expect([await read('main'), await read('anna')]).to.deep.equal(['alone', '']);
+  });
+});
