@@ -12,7 +12,7 @@ export { isLoading, isRefusal, lagOf, type Member, replicationOf, stateOf } from
 export * from './diagnosis/phase.js';
 export * from './diagnosis/problem.js';
 export { Progress, type Remaining } from './diagnosis/progress.js';
-export { backupSummary, backupText, withUncovered } from './diagnosis/backup.js';
+export { backupSummary, backupText } from './diagnosis/backup.js';
 export { checkProblem } from './diagnosis/checks.js';
 export { clockProblems, measureClock } from './diagnosis/clocks.js';
 export * from './diagnosis/local-problems.js';
@@ -61,3 +61,4 @@ export * from './diagnosis/remedy.js';
 export { AWAITS_RENEWAL, isRefusedBlank } from './diagnosis/refused-blank.js';
 export { type GatedFix, hasBegun, versionProblems } from './diagnosis/versions.js';
 export { isWaitingError, startingProblem, waitingErrorProblem, waitingNodeId } from './diagnosis/waiting.js';
+export { bytesOfParts, nameGroup, saveGroup, type SaveGroupOptions } from './save-group.js';

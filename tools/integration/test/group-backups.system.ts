@@ -44,7 +44,9 @@ describe('the backup of a cluster with groups', function () {
   const write = (group: string, value: string) => node().group(group).write(Buffer.from(value));
   const read = async (group: string, id = 'n1'): Promise<string> =>
     Buffer.from(await node(id).group(group).read(new Uint8Array())).toString();
-  const backup = (more: object = {}): Options => ({ backup: { to: cluster.path('archive'), logInterval: 200, ...more } });
+  const backup = (more: object = {}): Options => ({
+    backup: { to: cluster.path('archive'), logInterval: 200, ...more },
+  });
   const archived = (pattern: RegExp): string[] =>
     readdirSync(cluster.path('archive'), { recursive: true, encoding: 'utf8' }).filter((name) => pattern.test(name));
   const backupsOf = (group: string): string[] => archived(new RegExp(`^groups.*[/\\\\]${group}[/\\\\]\\d+-\\d+-\\d+$`));
@@ -95,12 +97,21 @@ describe('the backup of a cluster with groups', function () {
 
   /** @returns what `init` has said. */
   async function restore(from: readonly string[], options: Options = {}): Promise<string> {
-    const [said] = await Promise.all([succeeds('init', '--from', ...from), startAll({ bootstrap: 'manual', ...options })]);
+    const [said] = await Promise.all([
+      succeeds('init', '--from', ...from),
+      startAll({ bootstrap: 'manual', ...options }),
+    ]);
     return said;
   }
 
   async function createWithData(...groups: string[]): Promise<void> {
-    await Promise.all(groups.map((group) => node().createGroup(group).then(() => write(group, `of ${group}`))));
+    await Promise.all(
+      groups.map((group) =>
+        node()
+          .createGroup(group)
+          .then(() => write(group, `of ${group}`)),
+      ),
+    );
   }
 
   async function save(): Promise<string> {
@@ -138,7 +149,10 @@ describe('the backup of a cluster with groups', function () {
     await loseAllDisks();
     expect(await restore([file], backup())).not.to.include('complete-restore');
     await check(1);
-    await until(async () => /^backup: .* old; other groups up to .* old$/m.test((await raftctl('status')).said), 'ages');
+    await until(
+      async () => /^backup: .* old; other groups up to .* old$/m.test((await raftctl('status')).said),
+      'ages',
+    );
     await until(() => backupsOf('new-2d1').length > 0, 'the new group is archived');
     await loseAllDisks();
     await restore([cluster.path('archive')], backup());
@@ -223,7 +237,9 @@ describe('the backup of a cluster with groups', function () {
     await createWithData('anna');
     const file = await save();
     expect(await succeeds('snapshot', 'info', file)).to.match(/other groups +1/);
-    expect((await raftctl('snapshot', 'save', '-', '--node', cluster.members['n1'] ?? '')).said).to.include('group anna');
+    expect((await raftctl('snapshot', 'save', '-', '--node', cluster.members['n1'] ?? '')).said).to.include(
+      'group anna',
+    );
     const short = cluster.path('short');
     writeFileSync(short, readFileSync(file).subarray(0, -30));
     expect((await raftctl('snapshot', 'info', short)).code).not.to.equal(0);

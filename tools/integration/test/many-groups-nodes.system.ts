@@ -250,7 +250,7 @@ describe('raftctl init --from', () => {
       await cluster.stop('n1');
       const started = startNode({ groups, bootstrap: 'manual', folder: cluster.path(`new-${groups?.length}`) });
       const { code, text: said } = await raftctl('init', '--from', file);
-      expect([code, said.includes('only the group main is restored')], said).to.deep.equal([0, groups !== undefined]);
+      expect([code, said.includes('the backup may lack groups')], said).to.deep.equal([0, groups !== undefined]);
       await started;
     }
   }).timeout(60_000);

@@ -125,7 +125,7 @@ describe('the operation of nodes with many groups', function () {
     expect([...seen]).to.deep.equal([]);
   });
 
-  it('lists all groups, and names those that the backup does not cover', async () => {
+  it('lists all groups, and the age of their backups', async () => {
     const { groups } = await statusWith();
     expect(groups.map(({ group }) => group)).to.deep.equal(['main', 'pair', ...TENANTS]);
     expect(groups[1]?.members.map(({ id }) => id)).to.deep.equal(['n2', 'n3']);
@@ -134,9 +134,8 @@ describe('the operation of nodes with many groups', function () {
     expect(out.split('\n').length).to.be.below(50);
     expect(out).to.include('the lines above are about group main').and.to.include('102 groups: 102 healthy');
     expect(out).to.match(/^pair +healthy +n[23] +n2, n3$/m);
-    expect(out).to.match(/^backup: .*; it does not cover 101 groups \(pair, t0, t1 and 98 more\)$/m);
     await pageShows('n1', '101 healthy');
-    await pageShows('n1', 'it does not cover 100 groups (t0, t1, t2 and 97 more)');
+    await pageShows('n1', 'other groups up to');
     expect(await get('n1', '/status?page=3')).to.include('<b>t99</b>');
     expect((await get('n2', '/metrics?groups=all')).match(/^lol_raft_term\{/gm)).to.have.length(102);
     expect(node('n2').metrics()).to.include('lol_raft_term{group="*"}').and.not.include('group="t99"');
@@ -155,14 +154,12 @@ describe('the operation of nodes with many groups', function () {
   it('shows and saves a group that the endpoint lacks', async () => {
     const { code, out } = await raftctl('status', '--group', 'pair');
     expect(code).to.equal(0);
-    expect(out).to.include('about group pair').and.to.include('it does not cover group pair');
-    expect((await raftctl('status', '--group', 'main')).out).not.to.include('does not cover');
+    expect(out).to.include('about group pair');
     const file = cluster.path('pair.snap');
     expect(await raftctl('snapshot', 'save', file, '--group', 'pair')).to.include({ code: 0 });
     expect((await raftctl('snapshot', 'info', file)).out).to.match(/group +pair/);
-    const ofMain = await raftctl('snapshot', 'save', cluster.path('main.snap'));
-    expect(ofMain.code).to.equal(0);
-    expect(ofMain.err).to.include('the file has only group main, not 101 groups');
+    expect(await raftctl('snapshot', 'save', cluster.path('all.snap'))).to.include({ code: 0, err: '' });
+    expect((await raftctl('snapshot', 'info', cluster.path('all.snap'))).out).to.match(/other groups +101/);
     expect((await raftctl('snapshot', 'save', cluster.path('none'), '--group', 'none')).code).not.to.equal(0);
   });
 

@@ -21,7 +21,8 @@ export async function saveAllGroups(
   const { running, stopped } = await findAllGroups(client, options.node === undefined ? endpoints : [options.node]);
   const found = await Promise.all((running.get(DEFAULT_GROUP) ?? []).map((node) => hasGroupsOption(client, node)));
   // A failed listing must not pass for a cluster without groups.
-  if (!(found.length === 0 && options.node === undefined ? await runsGroups(call) : found.includes(true))) return undefined;
+  if (!(found.length === 0 && options.node === undefined ? await runsGroups(call) : found.includes(true)))
+    return undefined;
   if (options.node === undefined) {
     const onGroup = (done: number, all: number): void => terminal.progress(`${done} of ${all} groups`);
     const warn = (text: string): void => terminal.note(`raftctl: warning: ${text}`);

@@ -10,13 +10,7 @@ import {
   table,
 } from '@lolraft/cli/internal';
 import { DEFAULT_GROUP, type MemberStatus, type NodeStatus } from '@lolraft/raft-core';
-import {
-  type Problem,
-  replicationOf,
-  asStated,
-  warningOf,
-  problemToJson,
-} from '@lolraft/raft-client/internal';
+import { type Problem, replicationOf, asStated, warningOf, problemToJson } from '@lolraft/raft-client/internal';
 import { certificateEnd, expiryWarning } from '@lolraft/transport-kit/internal';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../command.js';

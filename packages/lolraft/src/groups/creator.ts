@@ -16,6 +16,7 @@ import type { CreateGroupOptions } from './options.js';
 import type { Replicas } from './replicas.js';
 import { type Reservation, reservationOf } from './reservations.js';
 import { mainMembership, type Membership, type ReportDeps, reportOf } from './report.js';
+import { isRestoring, MAY_LACK_GROUPS, mayLackGroups, STILL_RESTORING } from './restore-gate.js';
 import { type Survey, survey, type SurveyDeps } from './survey.js';
 
 /** Sent all at once, the requests for many groups would time out at a busy node, and be repeated. */
@@ -26,13 +27,15 @@ const NOT_A_MEMBER = 'the group does not exist yet, and only a call of createGro
 export type Request =
   /** A call of `createGroup`. Its timeout does not end a survey, so that its error can name the missing node. */
   | ({ readonly type: 'call'; readonly surveySignal: AbortSignal } & Pick<CreateGroupOptions, 'members' | 'restore'>)
+  /** The backup of the cluster has it. */
+  | { readonly type: 'restore'; readonly restore: string }
   /** The option `groups` names it. */
   | { readonly type: 'option' }
   /** A peer has sent a message for it. That never bootstraps a group. */
   | { readonly type: 'message' };
 
 /** Whether this node has a replica, or why the attempt has to be repeated. */
-export type Attempt = boolean | { readonly reason: string };
+export type Attempt = boolean | { readonly reason: string; readonly isOfRestore?: true };
 
 interface CreatorDeps extends Omit<SurveyDeps, 'signal'>, ReportDeps {
   readonly clock: Clock;
@@ -61,10 +64,11 @@ export class ReplicaCreator {
   /** Only one attempt for a group may run at a time. @throws {RaftError} or the error of the app's factory. */
   async attempt(id: GroupId, request: Request, signal: AbortSignal): Promise<Attempt> {
     const { host, replicas, attempts, reservations } = this.#deps;
-    const { members, restore, surveySignal = signal } = request.type === 'call' ? request : {};
+    const { members, surveySignal = signal } = request.type === 'call' ? request : {};
+    const restore = 'restore' in request ? request.restore : undefined;
     const isDeleted = (await reservations.deleted()).has(id);
     if (isDeleted || replicas.find(id) !== undefined || host.removedReplica(id) !== undefined) {
-      if (restore !== undefined) throw usedNameError(id, restore);
+      if (request.type === 'call' && restore !== undefined) throw usedNameError(id, restore);
       return !isDeleted && replicas.find(id) !== undefined;
     }
     const release = await this.#takeTurn(signal);
@@ -76,7 +80,13 @@ export class ReplicaCreator {
       const own = await reportOf(this.#deps, id);
       const ask = (reservation?: Reservation): Promise<Survey> =>
         survey({ ...this.#deps, signal: surveySignal }, id, main, own, reservation);
-      const decision = decide(await ask(), own);
+      const found = await ask();
+      const decision = decide(found, own);
+      const mayWait = ['call', 'option'].includes(request.type) && !['member', 'deleted'].includes(decision.type);
+      if (mayWait && isRestoring(found.reports)) {
+        this.queueMovedAt = this.#deps.clock.now();
+        return { reason: STILL_RESTORING, isOfRestore: true };
+      }
       if (decision.type === 'wait') return decision;
       if (this.#waiting > 0) this.queueMovedAt = this.#deps.clock.now();
       if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
@@ -89,7 +99,15 @@ export class ReplicaCreator {
         if (request.type === 'call') this.#deps.log.warn({ group: id }, NOT_A_MEMBER);
         return false;
       }
-      if (!this.#mayBootstrap(id, request, main)) return false;
+      if (request.type === 'message') return false;
+      if (restore === undefined && main.index >= RESTORE_GAP) {
+        if (mayLackGroups(found.reports)) return { reason: MAY_LACK_GROUPS, isOfRestore: true };
+        if (
+          !found.reports.some((report) => report.restore === 'complete') &&
+          !this.#mayBeginAfterOlderRestore(id, request)
+        )
+          return false;
+      }
       const reservation = reservationOf(id, host.storeId);
       await reservations.add([reservation]);
       const { incomplete } = await ask(reservation);
@@ -135,13 +153,11 @@ export class ReplicaCreator {
     return false;
   }
 
-  /** The backup of `main` has no other group, and an empty one would take the name that its own backup needs. */
-  #mayBootstrap(id: GroupId, request: Request, main: Membership): boolean {
-    if (request.type === 'message') return false;
-    if (main.index < RESTORE_GAP || (request.type === 'call' && request.restore !== undefined)) return true;
+  /** 0.4.0 has restored only `main`, and recorded nothing. An empty group would take the name that its backup needs. */
+  #mayBeginAfterOlderRestore(id: GroupId, request: Request): boolean {
     const text =
       request.type === 'option'
-        ? 'so the option groups creates no group. Call createGroup, with restore unless this one is new'
+        ? 'so the option groups creates no group. Restore it by createGroup, or run "raftctl complete-restore"'
         : 'which has only main. This group begins empty';
     this.#deps.log.warn({ group: id }, `the cluster began with a backup, ${text}`);
     return request.type === 'call';

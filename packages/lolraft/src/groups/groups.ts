@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { Log } from '@lolraft/node';
+import type { StagedGroups } from '@lolraft/node/internal';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   AbortedError,
@@ -25,7 +26,7 @@ import {
   waitAtMost,
   waitFor,
 } from '@lolraft/raft-core/internal';
-import { ReplicaCreator, type Request } from './creator.js';
+import { type Attempt, ReplicaCreator, type Request } from './creator.js';
 import { isDeleted, isUnknown } from './decide.js';
 import { deleteGroup, DeletionWatcher } from './deletions.js';
 import { join, leave, type MoveDeps } from './moves.js';
@@ -34,8 +35,10 @@ import { readChangeOptions, readCreateOptions } from './options.js';
 import type { Replicas } from './replicas.js';
 import { ReservationFetcher } from './reservation-fetcher.js';
 import type { Reservations } from './reservations.js';
+import { RestoreGate } from './restore-gate.js';
+import { GroupRestorer } from './restorer.js';
 import { groupsService } from './service.js';
-import type { ReportDeps } from './report.js';
+import { mainMembership, type ReportDeps } from './report.js';
 
 /** Default timeouts in milliseconds, as those of a client's calls and of its membership changes. */
 const CREATE_TIMEOUT = 10_000;
@@ -55,6 +58,7 @@ interface GroupsDeps {
   readonly host: RaftHost;
   readonly replicas: Replicas;
   readonly reservations: Reservations;
+  readonly staged: StagedGroups;
   /** The option `groups`. */
   readonly named: readonly string[];
   /** The option `timeout`. */
@@ -63,9 +67,12 @@ interface GroupsDeps {
   readonly log: Log;
 }
 
+type Wait = Exclude<Attempt, boolean>;
+
 interface Running {
   readonly client: RaftClient;
   readonly creator: ReplicaCreator;
+  readonly restorer: GroupRestorer;
 }
 
 /**
@@ -91,6 +98,7 @@ export class Groups {
   /** The groups that the node is trying to create, because a peer has sent a message for them. */
   readonly #reported = new Set<GroupId>();
   #hasSeenLeader = false;
+  #restoring: Promise<void> | undefined;
   #running: Running | undefined;
 
   constructor(deps: GroupsDeps) {
@@ -98,7 +106,8 @@ export class Groups {
     this.#deps = deps;
     this.#fetcher = new ReservationFetcher({ ...deps, signal: this.#closing.signal });
     this.#watcher = new DeletionWatcher({ ...deps, sweep: () => this.#sweep(), signal: this.#closing.signal });
-    this.#reportDeps = { ...deps, fetcher: this.#fetcher, attempts: new Map() };
+    const gate = new RestoreGate(deps.staged, () => mainMembership(host).index);
+    this.#reportDeps = { ...deps, gate, fetcher: this.#fetcher, attempts: new Map() };
     this.#starting = new Set(named.map(groupId));
     setMaxListeners(0, this.#closing.signal);
     host.events.on('state', ({ group, leader }) => {
@@ -110,13 +119,40 @@ export class Groups {
       if (this.#running !== undefined) void this.#createInBackground(group, 'message');
     });
     this.service = {
-      ...groupsService(this.#reportDeps, (id) => waitAtMost(this.#clock, this.#end(id), END_WAIT)),
-      isStarting: () => this.#running === undefined || this.#starting.size > 0 || deps.replicas.isStarting,
+      ...groupsService(
+        this.#reportDeps,
+        (id) => waitAtMost(this.#clock, this.#end(id), END_WAIT),
+        () => this.#requireRunning().restorer.declareComplete(),
+      ),
+      isStarting: () =>
+        this.#running === undefined || this.#starting.size > 0 || deps.replicas.isStarting || gate.isRestoring,
     };
   }
 
-  startStored(): Promise<void> {
-    return this.#deps.replicas.startStored((id, error) => void this.#startInBackground(id, error));
+  /** Undefined while the node starts. */
+  get client(): RaftClient | undefined {
+    return this.#running?.client;
+  }
+
+  restoreProblem(): string | undefined {
+    return this.#reportDeps.gate.problem();
+  }
+
+  /** For the continuous backup: see `GroupSource.names`. */
+  async describeAll(): Promise<Map<GroupId, string>> {
+    const { host, reservations } = this.#deps;
+    const deleted = await reservations.deleted();
+    const describe = (id: GroupId): string => {
+      if (deleted.has(id)) return 'deleted';
+      const voters = host.groups.get(id)?.configuration.voters.map((voter) => voter.id);
+      return voters?.join() ?? (host.removedReplica(id) === undefined ? '' : 'removed');
+    };
+    return new Map((await reservations.names()).map((id) => [id, describe(id)]));
+  }
+
+  async startStored(): Promise<void> {
+    await this.#reportDeps.gate.read();
+    await this.#deps.replicas.startStored((id, error) => void this.#startInBackground(id, error));
   }
 
   /** Repeats a failed start until the replica runs or is removed. It logs each error that differs from the last. */
@@ -152,7 +188,18 @@ export class Groups {
       initialMembers,
     });
     this.#fetcher.begin(client);
-    this.#running = { client, creator };
+    const { signal } = this.#closing;
+    const restorer = new GroupRestorer({
+      ...this.#deps,
+      ...this.#reportDeps,
+      client,
+      signal,
+      survey: (id) => creator.survey(id, signal),
+      create: (id, restore) => this.#repeat(id, { type: 'restore', restore }, signal, () => undefined),
+      leave: (id) => this.leave(id, undefined),
+    });
+    this.#running = { client, creator, restorer };
+    this.#restoring = restorer.run();
     this.#watcher.begin(client);
     for (const id of this.#starting) void this.#createInBackground(id, 'option');
     for (const id of this.#reported) void this.#createInBackground(id, 'message');
@@ -166,7 +213,7 @@ export class Groups {
   /** Call it after the host has closed. */
   async close(): Promise<void> {
     this.abort();
-    await Promise.all([...this.#queues.values(), this.#fetcher.ended(), this.#watcher.ended()]);
+    await Promise.all([...this.#queues.values(), this.#restoring, this.#fetcher.ended(), this.#watcher.ended()]);
     await this.#deps.replicas.close();
   }
 
@@ -186,9 +233,14 @@ export class Groups {
     try {
       return await this.#untilClosed(signal, async (surveySignal) => {
         const ended = AbortSignal.any([surveySignal, expired.signal]);
-        const isHere = await this.#repeat(id, { type: 'call', ...request, surveySignal }, ended, (why) => {
-          reason = `that needs all nodes, and ${why}`;
-        });
+        const isHere = await this.#repeat(
+          id,
+          { type: 'call', ...request, surveySignal },
+          ended,
+          ({ reason: why, isOfRestore }) => {
+            reason = isOfRestore === true ? why : `that needs all nodes, and ${why}`;
+          },
+        );
         // Until a majority has stored the group, it would not survive a stop of this node.
         const group = this.#deps.host.groups.get(id);
         reason = 'its other members have not created their replicas yet. Repeat the call, or read their logs';
@@ -368,7 +420,7 @@ export class Groups {
     const { log } = this.#deps;
     const { signal } = this.#closing;
     let warnAt = this.#clock.now() + WARNING_DELAY;
-    const onWait = (why: string): void => {
+    const onWait = ({ reason: why }: Wait): void => {
       if (this.#clock.now() < warnAt || !this.#hasSeenLeader) return;
       warnAt = Infinity;
       log.warn({ group: id, why }, 'the group is not created yet');
@@ -396,11 +448,11 @@ export class Groups {
   }
 
   /** @param onWait is called before each further attempt. */
-  async #repeat(id: GroupId, request: Request, signal: AbortSignal, onWait: (why: string) => void): Promise<boolean> {
+  async #repeat(id: GroupId, request: Request, signal: AbortSignal, onWait: (wait: Wait) => void): Promise<boolean> {
     for (let failures = 1; ; failures++) {
       const result = await this.#enqueue(id, signal, ({ creator }) => creator.attempt(id, request, signal));
       if (typeof result === 'boolean') return result;
-      onWait(result.reason);
+      onWait(result);
       await waitFor(this.#clock, backoff(RETRY, failures, Math.random), signal);
     }
   }

@@ -1,5 +1,7 @@
+import type { RestoreState } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type GroupId, type MembershipStatus, type RaftHost } from '@lolraft/raft-core';
 import type { Reservations } from './reservations.js';
+import type { RestoreGate } from './restore-gate.js';
 
 export type Membership = Pick<MembershipStatus, 'index' | 'members'>;
 
@@ -20,6 +22,10 @@ export interface Report {
   readonly isDeleted?: boolean | undefined;
   /** A node whose reservations this one has yet to copy. */
   readonly lacksNamesOf?: string | undefined;
+  /** Absent if the node knows of no restore of its cluster. */
+  readonly restore?: RestoreState | undefined;
+  /** The number of groups that the node has yet to restore. */
+  readonly unrestored?: number | undefined;
 }
 
 export function mainMembership(host: RaftHost): MembershipStatus {
@@ -29,12 +35,16 @@ export function mainMembership(host: RaftHost): MembershipStatus {
 export interface ReportDeps {
   readonly host: RaftHost;
   readonly reservations: Reservations;
+  readonly gate: RestoreGate;
   readonly fetcher: { readonly missing: string | undefined };
   /** The running attempts of this node, by group: see `Report.attempt`. */
   readonly attempts: Map<GroupId, string>;
 }
 
-export async function reportOf({ host, reservations, fetcher, attempts }: ReportDeps, id: GroupId): Promise<Report> {
+export async function reportOf(deps: ReportDeps, id: GroupId): Promise<Report> {
+  const { host, reservations, gate, fetcher, attempts } = deps;
+  // This comes first, so that a report of a complete restore has the groups and names of the backup.
+  const restore = await gate.state();
   const lacksNamesOf = fetcher.missing;
   const reservedBy = await reservations.storesOf(id);
   const isDeleted = (await reservations.deleted()).has(id);
@@ -51,5 +61,7 @@ export async function reportOf({ host, reservations, fetcher, attempts }: Report
     reservedBy,
     isDeleted,
     lacksNamesOf,
+    restore,
+    unrestored: gate.unrestored.size,
   };
 }

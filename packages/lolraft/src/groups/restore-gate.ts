@@ -1,16 +1,20 @@
 // What this node knows of the restore of its cluster. `staged-groups.ts` of the package node has the rules.
-import type { Check } from '@lolraft/node';
 import { isRestoreComplete, type RestoreRecord, type RestoreState, type StagedGroups } from '@lolraft/node/internal';
 import { groupsText } from '@lolraft/raft-client/internal';
 import { type GroupId, RESTORE_GAP } from '@lolraft/raft-core';
-import type { Report } from './report.js';
+
+/** The part of a node's report that counts here. */
+interface Report {
+  readonly restore?: RestoreState | undefined;
+}
 
 export const STILL_RESTORING = 'the cluster is still restoring its groups';
 const ADVICE =
   'so no group begins empty. Restore each by createGroup with restore, and then run "raftctl complete-restore"';
 export const MAY_LACK_GROUPS = `the cluster began with a backup that may lack groups, ${ADVICE}`;
 
-export const isRestoring = (reports: readonly Report[]): boolean => reports.some(({ restore }) => restore === 'pending');
+export const isRestoring = (reports: readonly Report[]): boolean =>
+  reports.some(({ restore }) => restore === 'pending');
 
 /** @param reports of all nodes. */
 export function mayLackGroups(reports: readonly Report[]): boolean {
@@ -69,16 +73,14 @@ export class RestoreGate {
     await written;
   }
 
-  readonly note: Check = {
-    name: 'groupRestore',
-    problem: () => {
-      const { state, contents } = (this.isRestored === true && this.#record) || {};
-      if (state === 'pending') return `${STILL_RESTORING}: ${this.unrestored.size} are left. Read the log if that lasts`;
-      if (state === 'partial' && contents?.listsAll === true)
-        return `the restored archive had no backup of ${groupsText(contents.missing)}, ${ADVICE}`;
-      return state === 'partial' || (state === 'unknown' && this.seen === 'nothing') ? MAY_LACK_GROUPS : undefined;
-    },
-  };
+  /** Undefined unless the restore of the cluster is unfinished, or may lack groups. */
+  problem(): string | undefined {
+    const { state, contents } = (this.isRestored === true && this.#record) || {};
+    if (state === 'pending') return `${STILL_RESTORING}: ${this.unrestored.size} are left. Read the log if that lasts`;
+    if (state === 'partial' && contents?.listsAll === true)
+      return `the restored archive had no backup of ${groupsText(contents.missing)}, ${ADVICE}`;
+    return state === 'partial' || (state === 'unknown' && this.seen === 'nothing') ? MAY_LACK_GROUPS : undefined;
+  }
 
   async #load(): Promise<void> {
     this.#record = await this.#staged.read();

@@ -127,7 +127,9 @@ export class GroupRestorer {
   async #copyNames(): Promise<void> {
     const { host, client, reservations, signal } = this.#deps;
     for (const { address } of otherStores(host))
-      await reservations.add((await fetchReservations(client, address, signal)).filter((each) => !isDeletionMark(each)));
+      await reservations.add(
+        (await fetchReservations(client, address, signal)).filter((each) => !isDeletionMark(each)),
+      );
   }
 
   async #restoreAll(contents: GroupsContents): Promise<void> {
@@ -147,7 +149,7 @@ export class GroupRestorer {
     await Promise.all(Array.from({ length: CONCURRENCY }, work));
     if (gate.unrestored.size > 0) return;
     await gate.write(hasAllGroups(contents) ? { state: 'complete' } : { state: 'partial', contents });
-    if (!hasAllGroups(contents)) log.warn({}, gate.note.problem() ?? MAY_LACK_GROUPS);
+    if (!hasAllGroups(contents)) log.warn({}, gate.problem() ?? MAY_LACK_GROUPS);
   }
 
   /** @returns false if members still catch up. */
@@ -163,7 +165,8 @@ export class GroupRestorer {
     const members = membersAfterRestore(former, mainMembership(host), position);
     const deadline = performance.now() + ROUND_TIMEOUT;
     for (const { id: node, address } of members)
-      if (node !== host.id) await client.group(id).addReplica({ id: node, address }, { signal, timeout: ROUND_TIMEOUT });
+      if (node !== host.id)
+        await client.group(id).addReplica({ id: node, address }, { signal, timeout: ROUND_TIMEOUT });
     while (!this.#hasVoters(id, members)) {
       if (signal.aborted || performance.now() > deadline) return false;
       await waitFor(systemClock(), POLL_INTERVAL, signal);

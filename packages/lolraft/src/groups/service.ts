@@ -11,6 +11,7 @@ const { name: SERVICE, method: REPORT } = GROUPS_SERVICE;
 const RESERVE = 'Reserve';
 const LIST = 'ListReservations';
 const DELETE = 'Delete';
+const COMPLETE_RESTORE = 'CompleteRestore';
 const COUNT_DELETIONS = 'CountDeletions';
 /** Above the length of each valid request, so that a longer one is refused without being quoted in full. */
 const MAX_REQUEST_BYTES = 160;
@@ -26,7 +27,11 @@ interface Target {
 }
 
 /** @param end Deletes the replica of a group that is marked. It resolves in time for the response. */
-export function groupsService(deps: ReportDeps, end: (id: GroupId) => Promise<void>): MountedService {
+export function groupsService(
+  deps: ReportDeps,
+  end: (id: GroupId) => Promise<void>,
+  completeRestore: () => Promise<void>,
+): MountedService {
   const { host, reservations } = deps;
   const requireOwn = (store: string): void => {
     if (store !== host.storeId)
@@ -59,6 +64,7 @@ export function groupsService(deps: ReportDeps, end: (id: GroupId) => Promise<vo
       await end(id);
       return null;
     }),
+    [COMPLETE_RESTORE]: method('admin', () => completeRestore().then(() => null)),
     [COUNT_DELETIONS]: method('read', async (store) => {
       requireOwn(store);
       return (await reservations.deleted()).size;

@@ -1,6 +1,6 @@
 import { DEFAULT_GROUP, type HostedGroup, InvalidArgumentError, type RaftNode } from '@lolraft/raft-core';
 import type { Groups } from '../groups/groups.js';
-import { openGroups } from '../groups/open-groups.js';
+import { openGroups, openStagedGroups } from '../groups/open-groups.js';
 import type { CreateGroupOptions, GroupChangeOptions } from '../groups/options.js';
 import { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions, NodeOptions } from '../node/options.js';
@@ -125,14 +125,21 @@ export async function startRaftApp<C, R, Q, A>(
 ): Promise<RaftAppNode<C, R, Q, A>> {
   const folders = new AppFolders(options);
   const openApp = (folder: string): Promise<Instance<C, R, Q, A>> => openInstance(options.app, DEFAULT_GROUP, folder);
+  const openGroupApp = (id: string, folder: string): Promise<Instance<C, R, Q, A>> =>
+    openInstance(options.app, id, folder);
   let groups: Groups | undefined;
   let serving: Instance<C, R, Q, A> | undefined;
   const node = await startNode(async () => (serving = await openApp(folders.state)).app, options, {
     openApp,
     checkBackup: (backup) => folders.tryBackup(backup, openApp),
+    ...(options.groups !== undefined && {
+      stagedGroups: openStagedGroups(folders, openGroupApp),
+      otherGroups: { client: () => groups?.client, names: async () => (await groups?.describeAll()) ?? new Map() },
+      notes: [{ name: 'groupRestore', problem: () => groups?.restoreProblem() }],
+    }),
     services(host) {
       if (options.groups === undefined) return [];
-      groups = openGroups(host, options, folders, (id, folder) => openInstance(options.app, id, folder));
+      groups = openGroups(host, options, folders, openGroupApp);
       return [groups.service];
     },
     async attach() {

@@ -110,9 +110,4 @@ describe('the groups of one node', () => {
     }
     expect((await failure(cluster.start('n1', { groups: 'eu' as never }))).message).to.include('a list of names');
   });
-
-  it('refuse an automatic restore, after which all but main would begin empty', async () => {
-    const backup = { to: nodes.path('archive'), restoreIfEmpty: true };
-    expect((await failure(cluster.start('n1', { backup }))).message).to.include('would restore only main');
-  });
 });

@@ -39,6 +39,8 @@ const FIRST_ROUND_TIMEOUT = 300_000;
 const MAX_RETRY = 300_000;
 /** Milliseconds for which a group may fail before that is reported. Its leader may be changing. */
 const GRACE = 3_000;
+/** Milliseconds for which the previous leader may still write. */
+const HANDOVER = 30_000;
 /** Milliseconds by which a backup may be late although no request has failed. */
 const BACKUP_DELAY = 3 * 3_600_000;
 
@@ -72,6 +74,10 @@ export class GroupBackups {
   readonly #firstRound = Promise.withResolvers<void>();
   readonly #startedAt = performance.now();
   #archived: ArchivedGroups = { groups: new Map() };
+  /** The backups of the last audit, and those that this node has written since. */
+  #known = new Set<string>();
+  #auditedAt = 0;
+  #foreignAt = -Infinity;
   #nextAuditAt = 0;
   #nextListingAt = 0;
   #hasRun = false;
@@ -149,6 +155,11 @@ export class GroupBackups {
     const { archive, history, schedule, signal } = this.#deps;
     const startedAt = performance.now();
     this.#archived = await listGroups(archive, history, signal);
+    const names = [...this.#archived.groups.values()].flatMap(({ backups }) => backups.map(({ name }) => name));
+    // A copy of the cluster whose `main` is idle has the same log, so only its groups show it.
+    if (this.#auditedAt > this.#startedAt + HANDOVER && names.some((name) => !this.#known.has(name)))
+      this.#foreignAt = startedAt;
+    [this.#known, this.#auditedAt] = [new Set(names), startedAt];
     this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pauseAfter(startedAt));
     for (const { ended, backups } of schedule.prune ? this.#archived.groups.values() : [])
       if (Date.now() - (ended ?? Infinity) > schedule.retentionTime)
@@ -208,12 +219,13 @@ export class GroupBackups {
     const parts = saveGroup(client.group(id), { timeout: SNAPSHOT_TIMEOUT, signal });
     try {
       const first = await parts.next();
-      const index = first.value?.index ?? 0;
+      const index = (group.backups[0]?.index ?? 0) + 1;
       // It is dated after the snapshot, so a restore to a date never gets a later write.
       const backup = newGroupBackup(history, id, { index, date: Date.now(), every: schedule.every });
       async function* bytes(): AsyncGenerator<Uint8Array, void> {
         for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
       }
+      this.#known.add(backup.name);
       await archive.put(backup.name, throttled(bytes(), signal), signal);
       await verifyBackupBytes(throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
         if (isDamage(error) && schedule.prune) await archive.delete(backup.name, signal);
@@ -222,7 +234,8 @@ export class GroupBackups {
       group.backups.unshift(backup);
       if (schedule.prune) {
         const retained = retainedBackups(group.backups, backup, schedule, Date.now());
-        for (const old of group.backups.toReversed()) if (!retained.includes(old)) await archive.delete(old.name, signal);
+        for (const old of group.backups.toReversed())
+          if (!retained.includes(old)) await archive.delete(old.name, signal);
         group.backups = retained;
       }
       Object.assign(job, { dueAt: Infinity, changedAt: undefined, attempts: 0, failure: undefined });
@@ -277,6 +290,8 @@ export class GroupBackups {
     const failing = [...this.#jobs].flatMap(([id, { failure, isStored, changedAt }]) =>
       now - (failure?.since ?? now) > GRACE || (isStored && changedAt === undefined && isLate(id)) ? id : [],
     );
+    if (now - this.#foreignAt < this.#deps.schedule.every)
+      return 'gets backups of these groups from a copy of this cluster too: stop it, or give it another archive';
     if (failing.length === 0) return undefined;
     return `gets no backup of ${groupsText(failing)}, and keeps the last: read the log, or end a lost one by deleteGroup`;
   }

@@ -3,16 +3,18 @@
  *
  *   groups/HISTORY/DATE-listed               from this date on, the history names every group
  *   groups/HISTORY/NAME/DATE-created         the group has existed since this date at the latest
- *   groups/HISTORY/NAME/DATE-INDEX-EVERY     a backup, as `raftctl snapshot save --group` writes it, and its schedule
+ *   groups/HISTORY/NAME/DATE-NUMBER-EVERY    a backup, as `raftctl snapshot save --group` writes it, and its schedule
  *   groups/HISTORY/NAME/DATE-ended           the group was deleted or removed by this date
  *
+ * NUMBER counts the backups of a group, because a clock may be wrong, and a forced recovery uses indexes again.
  * In NAME, each character other than a digit or a letter in lower case is `-` and its code in hexadecimal.
  */
 import { type Archive, type GroupId, groupId } from '@lolraft/raft-core';
 import type { ScheduledBackup } from './retention.js';
 
 const LISTED = /^(\d{1,16})-listed$/;
-const PART = /^((?:[a-z0-9]|-(?:2d|5f|4[1-9a-f]|5[0-9a])){1,63})\/(\d{1,16})-(?:(created|ended)|(\d{1,16})-(\d{1,16}))$/;
+const PART =
+  /^((?:[a-z0-9]|-(?:2d|5f|4[1-9a-f]|5[0-9a])){1,63})\/(\d{1,16})-(?:(created|ended)|(\d{1,16})-(\d{1,16}))$/;
 
 export interface ArchivedGroup {
   created?: number;
@@ -59,7 +61,10 @@ export async function listGroups(archive: Archive, history: string, signal?: Abo
     const group = all.groups.get(id) ?? { backups: [] };
     all.groups.set(id, group);
     if (mark === 'created' || mark === 'ended') group[mark] = Math.min(group[mark] ?? Infinity, Number(date));
-    else group.backups.push(newGroupBackup(history, id, { index: Number(index), date: Number(date), every: Number(every) }));
+    else
+      group.backups.push(
+        newGroupBackup(history, id, { index: Number(index), date: Number(date), every: Number(every) }),
+      );
   }
   for (const { backups } of all.groups.values()) backups.sort((a, b) => b.index - a.index || b.date - a.date);
   return all;

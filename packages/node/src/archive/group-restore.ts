@@ -43,7 +43,9 @@ export async function findClusterPoint(
   const backups = [...saved.values()];
   const oldest = backups.reduce((min, { date }) => Math.min(min, date), Infinity);
   const others =
-    saved.size === 0 ? '' : `, and ${groupsText([...saved.keys()])}, saved at ${new Date(oldest).toISOString()} or later`;
+    saved.size === 0
+      ? ''
+      : `, and ${groupsText([...saved.keys()])}, saved at ${new Date(oldest).toISOString()} or later`;
   return {
     ...point,
     description: point.description + others,

@@ -4,21 +4,24 @@ import path from 'node:path';
 import { type Archive, CorruptionError, InvalidArgumentError, type MaybePromise } from '@lolraft/raft-core';
 import {
   durationText,
+  type GroupsContents,
   scanResource,
   sizeText,
   readResourceHeader,
   type ResourceHeader,
 } from '@lolraft/raft-core/internal';
 import { openBundle } from '../archive/bundle.js';
+import { findClusterPoint } from '../archive/group-restore.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
 import { searchNewestStates, type StateSearch, type StateTest } from '../archive/newest-states.js';
 import { checkRestore, type RestoreOptions, type RestoreTarget } from '../archive/options.js';
 import { type ReplayApp, replayBundle } from '../archive/replay.js';
-import { findRestorePoint, type RestorePoint, type SearchOptions } from '../archive/restore-point.js';
+import type { RestorePoint, SearchOptions } from '../archive/restore-point.js';
 import { type Log, notice } from '../log/log.js';
 import { counted } from './counted.js';
 import { readBackupFile } from './read-backup-file.js';
 import { isSqliteFile, step } from './restore-source.js';
+import { isGroupsBackup, ONLY_MAIN, type StagedGroups, unpackGroups } from './staged-groups.js';
 import { createReadStream } from 'node:fs';
 import type { Origin } from '../archive/origin.js';
 import { storesOf } from '../archive/own-history.js';
@@ -40,6 +43,8 @@ export interface RestoreFilesOptions extends Pick<SearchOptions, 'dateOf' | 'lab
   readonly archive?: Archive | undefined;
   /** An app for a replay, which may keep files in `folder`. Undefined with shards. */
   readonly openApp: ((folder: string) => MaybePromise<ReplayApp>) | undefined;
+  /** Undefined unless the node runs groups beside `main`. */
+  readonly stagedGroups?: StagedGroups | undefined;
   /** For the backup that was last verified. Undefined if the code uses its state as it is. */
   readonly restorePlan?: (() => RestorePlan | undefined) | undefined;
 }
@@ -55,6 +60,8 @@ export class RestoreFiles {
   readonly #signal: AbortSignal;
   /** The last result of `fetch` or `store`. */
   #file: string | undefined;
+  /** The other groups of that backup, if it lists any. */
+  #groups: GroupsContents | undefined;
   #request: RestoreRequest | undefined;
   /** The archive that `fetch` has read. */
   #source: RestoreOptions['from'] | undefined;
@@ -75,7 +82,10 @@ export class RestoreFiles {
   async fetch(source: string | RestoreOptions): Promise<string> {
     checkRestore(source, this.warn);
     this.progress('verifying the backup');
-    if (typeof source === 'string' && !isArchive(source, 'restore')) return (this.#file = source);
+    if (typeof source === 'string' && !isArchive(source, 'restore'))
+      return (await isGroupsBackup(source))
+        ? await this.store(readBackupFile(source), this.warn)
+        : (this.#file = source);
     const target: RestoreOptions = typeof source === 'string' ? { from: source } : source;
     if (target.tasks !== undefined) return (this.#file = await databaseOf(target));
     if (typeof target.from === 'string' && !isArchive(target.from, 'restore'))
@@ -91,7 +101,7 @@ export class RestoreFiles {
   find(archive: Archive, target: RestoreTarget): Promise<RestorePoint> {
     const { dateOf, label } = this.#options;
     const search = { dateOf, label, onProgress: this.progress, warn: this.warn, signal: this.#signal };
-    return findRestorePoint(archive, target, search);
+    return findClusterPoint(archive, target, search);
   }
 
   /** The bytes for `store`. @param advice ends the log line. */
@@ -110,6 +120,7 @@ export class RestoreFiles {
     const received = counted(bytes, (size) => progress(`receiving: ${sizeText(size)}`));
     await mkdir(this.folder, { recursive: true, mode: 0o700 });
     await writeFile(file, received, { mode: 0o600 });
+    this.#groups = (await isGroupsBackup(file)) ? await unpackGroups(file, this.#options.stagedGroups) : undefined;
     const bundle = await openBundle(file);
     const { openApp } = this.#options;
     if (bundle !== undefined)
@@ -142,6 +153,15 @@ export class RestoreFiles {
           '"raftctl init", or set restore.migrate',
       );
     warn(plan.change);
+  }
+
+  /** Call it before an empty node stores `main`. @param isRestoring whether it begins with the last backup. */
+  async keepGroups(isRestoring: boolean): Promise<void> {
+    const { stagedGroups } = this.#options;
+    if (stagedGroups === undefined) return;
+    const header = isRestoring && this.#file !== undefined ? await headerOf(this.#file) : undefined;
+    const contents = this.#groups ?? { ...ONLY_MAIN, listsAll: header?.isOnlyGroup === true };
+    await stagedGroups.begin(isRestoring ? contents : undefined);
   }
 
   /** The cluster that the last backup comes from. */
@@ -192,7 +212,7 @@ export class RestoreFiles {
 
   clear(): Promise<void> {
     this.pause();
-    this.#file = this.#request = this.#source = undefined;
+    this.#file = this.#groups = this.#request = this.#source = undefined;
     return rm(this.folder, { recursive: true, force: true });
   }
 }

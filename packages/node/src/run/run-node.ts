@@ -268,7 +268,8 @@ async function findStart(
       {},
       `${backup.file} is not used: this node joins a cluster that exists, and gets its state from the leader`,
     );
-  if (stored.groups.every(({ lastIndex }) => lastIndex === 0)) await files.keepGroups(restore !== undefined && restores);
+  if (stored.groups.every(({ lastIndex }) => lastIndex === 0))
+    await files.keepGroups(restore !== undefined && restores);
   let origin = restore !== undefined && restores ? await files.origin() : undefined;
   if (backup.dataDirectory !== undefined) {
     if (type === 'open') origin = await readOrigin(backup.dataDirectory, log);

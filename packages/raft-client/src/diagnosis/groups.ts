@@ -4,7 +4,6 @@
 // returned to.
 import type { NodeStatus } from '@lolraft/raft-core';
 import { hostOfReplica, RaftError } from '@lolraft/raft-core/client/internal';
-import { withUncovered } from './backup.js';
 import type { Diagnosis } from './diagnose.js';
 import { compareNames, groupsText } from './names.js';
 import { type Problem, withoutNote } from './problem.js';
@@ -67,7 +66,7 @@ export interface GroupFindings extends Findings {
 
 /**
  * Combines the diagnoses of several groups.
- * @param diagnoses The first is of the group that the continuous backup covers, and that a table of nodes shows.
+ * @param diagnoses The first is of the group whose log is archived, and that a table of nodes shows.
  * @param stopped Groups that a node stores, but does not run.
  * @param fixes For tests: see `versionProblems`.
  */
@@ -79,8 +78,6 @@ export function combineGroups(
   const rows = new Map(diagnoses.flatMap(rowOf).map((row) => [row.group, row]));
   for (const group of stopped)
     if (!rows.has(group)) rows.set(group, { group, state: 'stopped', leader: undefined, members: [] });
-  const backup = diagnoses[0]?.backup;
-  const uncovered = [...rows.keys()].slice(1).sort(compareNames);
   // One warning about the versions of all groups replaces those of each.
   const ofGroups = diagnoses
     .map(({ problems }) => problems.filter(({ kind }) => kind !== 'clusterVersion'))
@@ -93,7 +90,7 @@ export function combineGroups(
     backlogs: diagnoses
       .flatMap(({ backlogs }) => backlogs)
       .map((each) => ({ ...each, node: hostOfReplica(each.node) })),
-    backup: backup && withUncovered(backup, uncovered),
+    backup: diagnoses[0]?.backup,
     groups: [...rows.values()].sort(worstFirst),
   };
 }

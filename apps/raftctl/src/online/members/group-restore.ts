@@ -1,7 +1,13 @@
 // The groups other than `main` in a restore: the wait of `init --from`, and the command `complete-restore`.
 import { EXIT } from '@lolraft/cli';
 import { GROUPS_SERVICE } from '@lolraft/raft-client/internal';
-import { DeadlineExceededError, DEFAULT_GROUP, InvalidArgumentError, RaftError, UnavailableError } from '@lolraft/raft-core';
+import {
+  DeadlineExceededError,
+  DEFAULT_GROUP,
+  InvalidArgumentError,
+  RaftError,
+  UnavailableError,
+} from '@lolraft/raft-core';
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { hasGroupsOption } from './all-groups.js';
@@ -31,28 +37,38 @@ export async function runsGroups({ client }: OnlineCall): Promise<boolean> {
 
 /**
  * Resolves once all groups of the backup serve with all their members, and all nodes know that.
- * @param node a node of the restored cluster.
+ * @param node the one that has got the backup.
  * @param deadline a value of `performance.now()`.
  * @throws {RaftError}
  */
 export async function awaitGroups(call: OnlineCall, node: string, deadline: number): Promise<void> {
   const { client, terminal } = call;
-  if (!(await hasGroupsOption(client, node))) return;
-  const { GroupCensus, isRestoreComplete } = await census();
-  const { isDone, isPartial, progress } = await awaitServing(terminal, { idleTimeout: IDLE_TIMEOUT, deadline }, async () => {
-    try {
-      const nodes = await GroupCensus.open(client);
-      const { states, unrestored } = await nodes.restoreProgress();
-      const isComplete = isRestoreComplete(states);
-      const hasEnded = isComplete ? !states.includes('unknown') : !states.includes('pending');
-      const silent = nodes.silent.length === 0 ? '' : `, and ${nodes.silent.join(', ')} must run with the option groups`;
-      const left = unrestored === 0 && silent === '' ? undefined : `${unrestored} groups are left${silent}`;
-      return { isDone: hasEnded && silent === '', isPartial: !isComplete, members: [], progress: left };
-    } catch (error) {
-      if (!(error instanceof RaftError && (error.retryable || error.code === 'DEADLINE_EXCEEDED'))) throw error;
-      return { isDone: false, isPartial: false, members: [], progress: 'the group main has no leader' };
-    }
+  const hasGroups = await hasGroupsOption(client, node).catch((cause: unknown) => {
+    if (!(cause instanceof RaftError)) throw cause;
+    const text = `the cluster is restored, but ${node} does not say whether groups are left: see "raftctl status"`;
+    throw new UnavailableError(text, 'unknown', cause);
   });
+  if (!hasGroups) return;
+  const { GroupCensus, isRestoreComplete } = await census();
+  const { isDone, isPartial, progress } = await awaitServing(
+    terminal,
+    { idleTimeout: IDLE_TIMEOUT, deadline },
+    async () => {
+      try {
+        const nodes = await GroupCensus.open(client);
+        const { states, unrestored } = await nodes.restoreProgress();
+        const isComplete = isRestoreComplete(states);
+        const hasEnded = isComplete ? !states.includes('unknown') : !states.includes('pending');
+        const silent =
+          nodes.silent.length === 0 ? '' : `, and ${nodes.silent.join(', ')} must run with the option groups`;
+        const left = unrestored === 0 && silent === '' ? undefined : `${unrestored} groups are left${silent}`;
+        return { isDone: hasEnded && silent === '', isPartial: !isComplete, members: [], progress: left };
+      } catch (error) {
+        if (!(error instanceof RaftError && (error.retryable || error.code === 'DEADLINE_EXCEEDED'))) throw error;
+        return { isDone: false, isPartial: false, members: [], progress: 'the group main has no leader' };
+      }
+    },
+  );
   if (!isDone)
     throw new DeadlineExceededError(
       'unknown',
@@ -69,7 +85,10 @@ async function completeRestore(call: OnlineCall): Promise<number> {
   const nodes = await (await census()).GroupCensus.open(main);
   const { states } = await nodes.restoreProgress();
   if (nodes.silent.length > 0)
-    throw new UnavailableError(`${nodes.silent.join(', ')} must run with the option groups, or be removed`, 'not_applied');
+    throw new UnavailableError(
+      `${nodes.silent.join(', ')} must run with the option groups, or be removed`,
+      'not_applied',
+    );
   if (states.includes('pending'))
     throw new UnavailableError('the cluster is still restoring its groups: see "raftctl status"', 'not_applied');
   for (const { address } of (await main.status()).membership.members)

@@ -70,6 +70,13 @@ export const RAFT_APP: readonly Mutant[] = [
     '.filter(isDeletionMark)',
     '.filter(isDeletionMark).slice(0, 0)',
   ),
+  lolraft(
+    'a-group-begins-empty-after-a-backup-that-lacks-it',
+    'a copy is whole, or the command fails',
+    'groups/creator',
+    'if (mayLackGroups(found.reports))',
+    'if (mayLackGroups([{}]))',
+  ),
   lolraft('start-reserves-a-name-only-on-its-own-node', ONCE, 'groups/creator', 'ask(reservation);', 'ask();'),
   lolraft(
     'start-ignores-the-reservation-of-a-node-that-has-left',
