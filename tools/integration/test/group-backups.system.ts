@@ -51,6 +51,9 @@ describe('the backup of a cluster with groups', function () {
     readdirSync(cluster.path('archive'), { recursive: true, encoding: 'utf8' }).filter((name) => pattern.test(name));
   const backupsOf = (group: string): string[] => archived(new RegExp(`^groups.*[/\\\\]${group}[/\\\\]\\d+-\\d+-\\d+$`));
 
+  const mainIsArchived = (): Promise<void> =>
+    until(() => archived(/^verified/).some((name) => name.split(path.sep).length === 3), 'main is archived');
+
   async function votersOf(group: string): Promise<string[]> {
     const { members } = (await node().client.group(group).status()).membership;
     return members.flatMap(({ id, role }) => (role === 'voter' ? hostOfReplica(id) : [])).sort();
@@ -68,7 +71,8 @@ describe('the backup of a cluster with groups', function () {
       progress: () => undefined,
       ask: () => Promise.resolve(''),
     };
-    const code = await run([...args, '--endpoints', cluster.members['n1'] ?? ''], { terminal, connect: connectionOf });
+    const endpoints = args[0] === 'archive' ? [] : ['--endpoints', cluster.members['n1'] ?? ''];
+    const code = await run([...args, ...endpoints], { terminal, connect: connectionOf });
     return { code, said: lines.join('\n') };
   }
 
@@ -187,7 +191,7 @@ describe('the backup of a cluster with groups', function () {
     await setMembers(IDS);
     await startAll({ restore: file, groups: ['anna'], ...backup() });
     expect([await read('anna', 'n2'), await read('bert', 'n3')]).to.deep.equal(['of anna', 'of bert']);
-    await until(() => archived(/^verified.*\d$/).some((name) => name.split(path.sep).length === 3), 'main is archived');
+    await mainIsArchived();
     await loseAllDisks();
     await startAll({ groups: ['anna'], ...backup({ restoreIfEmpty: true }) });
     expect([await read('anna', 'n3'), await read('bert')]).to.deep.equal(['of anna', 'of bert']);
@@ -211,12 +215,13 @@ describe('the backup of a cluster with groups', function () {
   });
 
   it('restores the last backup before a date, leaves out a deleted group, and prunes', async () => {
-    await startAll(backup({ every: '500ms', keep: 2, retention: '1h' }));
+    await startAll();
     await createWithData('anna', 'bert');
+    await cluster.stop('n1');
+    await startAll(backup({ every: '500ms', keep: 2, retention: '1h' }));
+    await mainIsArchived();
     const savedAfter = (date: number, group: string): Promise<void> =>
-      until(() => backupsOf(group).filter((name) => Number.parseInt(path.basename(name), 10) > date).length > 0, group);
-    const written = Date.now();
-    await Promise.all(['anna', 'bert'].map((group) => savedAfter(written + 100, group)));
+      until(() => backupsOf(group).some((name) => Number.parseInt(path.basename(name), 10) > date), group);
     // Backups at such short intervals are thinned out, but the first of a period stays.
     const at = new Date().toISOString();
     const [first] = backupsOf('anna').sort();
@@ -230,6 +235,10 @@ describe('the backup of a cluster with groups', function () {
     await loseAllDisks();
     await restore([cluster.path('archive'), '--at', at]);
     expect([await read('anna'), await read('bert')]).to.deep.equal(['of anna', 'of bert']);
+    expect(await succeeds('archive', 'verify', cluster.path('archive'))).to.include('also restores group anna');
+    writeFileSync(path.join(cluster.path('archive'), first ?? ''), 'damaged');
+    const { code, said } = await raftctl('archive', 'verify', cluster.path('archive'));
+    expect([code, said.includes(`${path.basename(first ?? '')} is damaged`)], said).to.deep.equal([1, true]);
   });
 
   it('refuses a file that is cut short, and nodes without the option groups', async () => {

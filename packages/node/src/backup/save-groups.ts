@@ -1,7 +1,7 @@
 // The backup of all groups of a cluster in one file. A copy is whole, or the command fails: see `saveGroup`.
 import type { RaftClient } from '@lolraft/raft-client';
 import { bytesOfParts, nameGroup, type SaveGroupOptions, saveGroup } from '@lolraft/raft-client/internal';
-import { DEFAULT_GROUP, type GroupId, type SnapshotPart, UnavailableError } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type GroupId, RaftError, type SnapshotPart, UnavailableError } from '@lolraft/raft-core';
 import { encodeGroupsBackup, encodeResource, type GroupsSection, openResource } from '@lolraft/raft-core/internal';
 import { GroupCensus, isRestoreComplete } from './group-census.js';
 
@@ -36,7 +36,7 @@ export async function* saveGroups(client: RaftClient, options: SaveGroupsOptions
     try {
       yield* bytesOfParts(parts());
     } catch (error) {
-      throw nameGroup(error, `group ${group}`, group === DEFAULT_GROUP ? undefined : ADVICE);
+      throw withGroup(error, group);
     }
   }
   async function* sections(): AsyncGenerator<GroupsSection, void> {
@@ -56,6 +56,12 @@ export async function* saveGroups(client: RaftClient, options: SaveGroupsOptions
     yield { type: 'snapshotPart', index, size: offset + bytes.length, offset, bytes };
     offset += bytes.length;
   }
+}
+
+function withGroup(error: unknown, group: GroupId): unknown {
+  const named = nameGroup(error, `group ${group}`, group === DEFAULT_GROUP ? undefined : ADVICE);
+  if (named !== error || !(error instanceof RaftError) || error.code === 'ABORTED') return named;
+  return new RaftError(error.code, `group ${group} cannot be saved: ${error.message}`, { cause: error });
 }
 
 async function* asOnlyGroup(snapshot: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void> {
