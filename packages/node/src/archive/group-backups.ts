@@ -10,7 +10,7 @@
 import type { RaftClient } from '@lolraft/raft-client';
 import { groupsText, saveGroup } from '@lolraft/raft-client/internal';
 import { type GroupId, systemClock } from '@lolraft/raft-core';
-import { backoff, errorMessage, waitAtMost } from '@lolraft/raft-core/internal';
+import { backoff, errorMessage, Semaphore, waitAtMost } from '@lolraft/raft-core/internal';
 import { GroupCensus, isRestoreComplete } from '../backup/group-census.js';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import type { Log } from '../log/log.js';
@@ -24,7 +24,7 @@ import {
   markName,
   newGroupBackup,
 } from './group-parts.js';
-import { retainedBackups } from './retention.js';
+import { retainedBackups, type ScheduledBackup } from './retention.js';
 import { isDamage } from './segment.js';
 
 /** Groups that are worked on at a time. */
@@ -60,6 +60,7 @@ interface Job {
   /** Since when a backup is wanted ahead of the schedule, by `performance.now`. */
   changedAt: number | undefined;
   isStored: boolean;
+  isSaving?: boolean;
   attempts: number;
   /** Since when the attempts have failed, by `performance.now`. */
   failure?: { readonly since: number } | undefined;
@@ -71,11 +72,17 @@ export class GroupBackups {
   readonly #source: GroupSource;
   readonly #log: Log;
   readonly #jobs = new Map<GroupId, Job>();
+  readonly #examining = new Semaphore(CONCURRENCY);
+  readonly #saving = new Semaphore(CONCURRENCY);
+  /** For groups that have failed, because each may take a timeout. */
+  readonly #retrying = new Semaphore(CONCURRENCY);
   readonly #firstRound = Promise.withResolvers<void>();
   readonly #startedAt = performance.now();
   #archived: ArchivedGroups = { groups: new Map() };
-  /** The backups of the last audit, and those that this node has written since. */
+  /** The backups of the last audit. */
   #known = new Set<string>();
+  /** The backups that this node has begun, until an audit lists them. */
+  readonly #written = new Set<string>();
   #auditedAt = 0;
   #foreignAt = -Infinity;
   #nextAuditAt = 0;
@@ -130,18 +137,16 @@ export class GroupBackups {
     if (performance.now() >= this.#nextAuditAt) await this.#audit();
     await this.#noticeChanges();
     const due = [...this.#jobs].filter(([id, job]) => this.#isDue(id, job));
-    if (due.length > 0) {
-      const census = await GroupCensus.open(client, signal);
-      // All marks come first, so that a slow backup hides no group.
-      const stored: [GroupId, Job][] = [];
-      await this.#forEach(due, async (id, job) => {
-        if (await this.#examine(census, id, job)) stored.push([id, job]);
-      });
-      await this.#markListed(client);
-      await this.#forEach(stored, (id, job) => this.#save(client, id, job));
-    } else await this.#markListed(client);
+    const census = due.length === 0 ? undefined : await GroupCensus.open(client, signal);
+    const saving: Promise<void>[] = [];
+    const examine = async ([id, job]: [GroupId, Job]): Promise<void> => {
+      // The step does not wait for a backup, so that a slow one hides no new group.
+      if (census !== undefined && (await this.#examine(census, id, job))) saving.push(this.#saveLater(client, id, job));
+    };
+    await Promise.all(due.map((each) => this.#attempt(this.#examining, ...each, () => examine(each))));
+    await this.#markListed(client);
+    if (!this.#hasRun) void Promise.all(saving).then(() => this.#firstRound.resolve());
     this.#hasRun = true;
-    this.#firstRound.resolve();
   }
 
   #of(id: GroupId): ArchivedGroup {
@@ -156,9 +161,9 @@ export class GroupBackups {
     const startedAt = performance.now();
     this.#archived = await listGroups(archive, history, signal);
     const names = [...this.#archived.groups.values()].flatMap(({ backups }) => backups.map(({ name }) => name));
+    const foreign = names.filter((name) => !this.#written.delete(name) && !this.#known.has(name));
     // A copy of the cluster whose `main` is idle has the same log, so only its groups show it.
-    if (this.#auditedAt > this.#startedAt + HANDOVER && names.some((name) => !this.#known.has(name)))
-      this.#foreignAt = startedAt;
+    if (this.#auditedAt > this.#startedAt + HANDOVER && foreign.length > 0) this.#foreignAt = startedAt;
     [this.#known, this.#auditedAt] = [new Set(names), startedAt];
     this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pauseAfter(startedAt));
     for (const { ended, backups } of schedule.prune ? this.#archived.groups.values() : [])
@@ -181,6 +186,7 @@ export class GroupBackups {
       Object.assign(job, { isStored: false, failure: undefined });
       return false;
     }
+    if (job.isSaving === true) return false;
     return job.dueAt === Infinity ? job.isStored && this.#isOld(id) : performance.now() >= job.dueAt;
   }
 
@@ -215,30 +221,31 @@ export class GroupBackups {
 
   async #save(client: RaftClient, id: GroupId, job: Job): Promise<void> {
     const { archive, history, schedule, signal } = this.#deps;
-    const group = this.#of(id);
+    const { local } = job;
     const parts = saveGroup(client.group(id), { timeout: SNAPSHOT_TIMEOUT, signal });
     try {
       const first = await parts.next();
-      const index = (group.backups[0]?.index ?? 0) + 1;
+      const index = (this.#of(id).backups[0]?.index ?? 0) + 1;
       // It is dated after the snapshot, so a restore to a date never gets a later write.
       const backup = newGroupBackup(history, id, { index, date: Date.now(), every: schedule.every });
       async function* bytes(): AsyncGenerator<Uint8Array, void> {
         for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
       }
-      this.#known.add(backup.name);
+      this.#written.add(backup.name);
       await archive.put(backup.name, throttled(bytes(), signal), signal);
+      // An audit may have listed it meanwhile.
+      const others = (): ScheduledBackup[] => this.#of(id).backups.filter(({ name }) => name !== backup.name);
       await verifyBackupBytes(throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
+        this.#of(id).backups = others();
         if (isDamage(error) && schedule.prune) await archive.delete(backup.name, signal);
         throw error;
       });
-      group.backups.unshift(backup);
-      if (schedule.prune) {
-        const retained = retainedBackups(group.backups, backup, schedule, Date.now());
-        for (const old of group.backups.toReversed())
-          if (!retained.includes(old)) await archive.delete(old.name, signal);
-        group.backups = retained;
-      }
-      Object.assign(job, { dueAt: Infinity, changedAt: undefined, attempts: 0, failure: undefined });
+      const all = [backup, ...others()];
+      const retained = schedule.prune ? retainedBackups(all, backup, schedule, Date.now()) : all;
+      this.#of(id).backups = retained;
+      for (const old of all.toReversed()) if (!retained.includes(old)) await archive.delete(old.name, signal);
+      Object.assign(job, { attempts: 0, failure: undefined });
+      if (job.local === local) Object.assign(job, { dueAt: Infinity, changedAt: undefined });
     } finally {
       await parts.return();
     }
@@ -258,25 +265,27 @@ export class GroupBackups {
     this.#archived.listed = date;
   }
 
-  async #forEach(jobs: readonly [GroupId, Job][], work: (id: GroupId, job: Job) => Promise<void>): Promise<void> {
-    const { report, signal } = this.#deps;
-    // Those that have failed come last, because each may take a timeout.
-    const queue = jobs.toSorted(([, a], [, b]) => Number(a.failure !== undefined) - Number(b.failure !== undefined));
-    const next = queue.values();
-    const worker = async (): Promise<void> => {
-      for (const [id, job] of next) {
-        const since = performance.now();
-        if (signal.aborted) return;
-        await work(id, job).catch((err: unknown) => {
-          if (signal.aborted) return;
-          if (job.failure === undefined) this.#log.warn({ group: id, err }, 'the group cannot be saved for a backup');
-          job.failure ??= { since };
-          this.#retryLater(job, MAX_RETRY);
-          report.set('groups', this.#problem());
-        });
-      }
-    };
-    await Promise.all(Array.from({ length: CONCURRENCY }, worker));
+  /** Never rejects. */
+  async #saveLater(client: RaftClient, id: GroupId, job: Job): Promise<void> {
+    job.isSaving = true;
+    await this.#attempt(job.failure ? this.#retrying : this.#saving, id, job, () => this.#save(client, id, job));
+    job.isSaving = false;
+  }
+
+  /** Runs the work in its turn, and records a failure. */
+  async #attempt(turns: Semaphore, id: GroupId, job: Job, work: () => Promise<void>): Promise<void> {
+    const { signal } = this.#deps;
+    let since = performance.now();
+    try {
+      const release = await turns.take(signal);
+      since = performance.now();
+      await work().finally(release);
+    } catch (err) {
+      if (signal.aborted) return;
+      if (job.failure === undefined) this.#log.warn({ group: id, err }, 'the group cannot be saved for a backup');
+      job.failure ??= { since };
+      this.#retryLater(job, MAX_RETRY);
+    }
   }
 
   #retryLater(job: Job, max: number): void {
