@@ -38,7 +38,8 @@ export {
   type WaitReason,
 } from './node/bootstrap/start-plan.js';
 export { classifyStore, type StoreClass } from './node/bootstrap/store-class.js';
-export { restoreConflict } from './node/bootstrap/restore-conflict.js';
+export { beganWithSent, restoreConflict } from './node/bootstrap/restore-conflict.js';
+export { ALL_SHARDS, checkNotRevoked, revocationsOf } from './node/bootstrap/restored-revocations.js';
 export * from './internal/compare-clocks.js';
 export {
   type BackupStatus,
@@ -51,7 +52,7 @@ export {
 } from './model/service.js';
 export { Forwarder } from './node/calls/forwarder.js';
 export { failedChecks } from './node/calls/host-problems.js';
-export { eraOf, positionAt } from './model/era.js';
+export { eraOf, firstTermOfNextEra, positionAt } from './model/era.js';
 export { MAX_CLOCK_SKEW } from './model/removals.js';
 export type { FencedSurvivor, Inspected } from './consensus/recovery/forced-recovery.js';
 export { wasRestored, importSnapshot } from './node/bootstrap/restore.js';

@@ -13,7 +13,7 @@ import {
   textLog,
   isPassed,
 } from '@lolraft/node/internal';
-import { InvalidArgumentError, type MaybePromise, type RaftHost, type RestoreSource } from '@lolraft/raft-core';
+import type { MaybePromise, RaftHost, RestoreSource } from '@lolraft/raft-core';
 import { classifyStore } from '@lolraft/raft-core/internal';
 import { bootstrapOf, clusterRule } from './cluster-rule.js';
 import { type Network, networkOf } from './network.js';
@@ -132,13 +132,7 @@ export async function startHost(kind: AppKind, options: CheckedOptions): Promise
             checkRestoredBefore(stored, stores.name, options);
             return undefined;
           }
-          const restore = await kind.openBackup(await fetch(source));
-          // A sole member would derive the id of the old cluster again, whose other hosts could then displace it.
-          if (kind.group === DIRECTORY && cluster.bootstrap === 'auto' && cluster.members.length === 1)
-            throw new InvalidArgumentError(
-              `to restore shards on one member, set bootstrap: 'manual' and run "raftctl init"`,
-            );
-          return restore;
+          return await kind.openBackup(await fetch(source));
         },
       },
       archive: options.drill === true && !initializesItself(options.backup, source) ? undefined : options.backup,

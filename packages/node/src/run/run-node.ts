@@ -32,6 +32,7 @@ import { logNode } from '../log/log-host.js';
 import type { Log } from '../log/log.js';
 import { recordArchiveLocation } from '../recovery/archive-location.js';
 import { identityOf, readArchivedWrites } from '../recovery/read-archive.js';
+import { certificateDateOf } from '../security/certificate-date.js';
 import { dialCheck } from '../security/dial-check.js';
 import { expiryReport } from '../security/expiry-report.js';
 import type { NodeSecurity } from '../security/node-security.js';
@@ -224,8 +225,7 @@ function spoolOf(options: RunOptions, files: RestoreFiles, archive: Archive | un
   const { snapshots, groups, backup, log, signal } = options;
   if (snapshots === undefined || groups.length !== 1) return undefined;
   const spool = fileSpool(files, backup.openSent);
-  // Shards have no common log, and open the backup themselves.
-  if (backup.openApp === undefined || backup.hasFixedIndex === true) return spool;
+  if (backup.hasFixedIndex === true) return spool;
   return { ...spool, renumber: (source) => renumber(source, archive, log, signal) };
 }
 
@@ -258,7 +258,13 @@ async function findStart(
   const wait = { id, group, storage, clients, credential, restore: given, spool, signal, transport };
   const { type, membership, restore } = await followStartPlan(
     cluster,
-    { ...wait, stored, archive: check, keepListening: listener.keep },
+    {
+      ...wait,
+      stored,
+      archive: check,
+      keepListening: listener.keep,
+      certificateDate: certificateDateOf(options.security),
+    },
     log,
   );
   // A member that a bootstrap record names takes part in the restore, even if another member has written the record.

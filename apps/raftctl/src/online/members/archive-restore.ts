@@ -4,6 +4,7 @@ import { findClusterPoint, isArchive, openArchive, requestFor, withRequest } fro
 import type { OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { ClusterRestore } from './cluster-restore.js';
+import { earlierPoint } from './earlier-point.js';
 import { type PointFlags, targetOf } from '../../point-options.js';
 
 export interface TargetFlags extends PointFlags {
@@ -31,5 +32,6 @@ export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: stri
   }).finally(() => terminal.progress(undefined));
   if (!call.json) terminal.note(`raftctl: restoring ${point.description}. The node logs its progress`);
   const read = (): AsyncIterable<Uint8Array> => withRequest(requestFor(point.history, target), point.read());
-  return await new ClusterRestore(call, { read, size: point.size }).run();
+  const earlier = earlierPoint(opened.archive, point.history, target);
+  return await new ClusterRestore(call, { read, size: point.size, earlier }).run();
 }

@@ -25,8 +25,8 @@ A new cluster gets the highest cluster version that all its members support, so 
 that possible, name their version with --cluster-version: see docs/reference/versions.md.
 
 With --from, the cluster begins with a backup of "raftctl snapshot save", or an app in SQLite with a plain database. The
-command sends the file, and ends once its data is served. It fails if a cluster exists. The default timeout does not
-limit the transfer. An archive is a folder or s3://BUCKET/PREFIX: see "raftctl archive". The node replays its log.
+command sends the file, and ends once its data is served. It fails if another cluster exists. No default timeout
+limits the transfer. An archive is a folder or s3://BUCKET/PREFIX: see "raftctl archive". The node replays its log.
 
 A file of "raftctl app export" with pending timers or effects needs --tasks: keep if this cluster replaces the old one,
 and drop for a copy, which must not repeat them. --tasks-from takes them from a backup instead. Older nodes refuse
@@ -36,11 +36,12 @@ Never run it from a start script: after a loss of all directories it would creat
 nodes find a backup of theirs in their archive.
 `;
 
-function linesOf({ clusterId, created, restored, leader, members }: InitResult): string[] {
-  const state = created ? `is created${restored ? ' from a backup' : ''}` : 'exists already';
+function linesOf({ clusterId, created, restored, repeated, leader, members }: InitResult): string[] {
+  const state = created || repeated ? `is created${restored ? ' from a backup' : ''}` : 'exists already';
   const lead = leader === undefined ? 'no leader is known yet: see "raftctl status"' : `${leader} leads`;
   const line = `cluster ${clusterId} ${state}: ${members.join(', ')}; ${lead}`;
   if (created || !restored) return [line];
+  if (repeated) return [line, 'an earlier run has restored it, and any writes since then are kept'];
   return [
     line,
     'it began with a backup earlier, and nothing was restored now. To restore again, start every member with an ' +
@@ -124,7 +125,7 @@ async function init(call: OnlineCall<Flags>): Promise<number> {
   const request = { skipsUnreadableArchive: call.options.skipUnreadableArchive, maxVersion };
   const deadline = performance.now() + (call.namedTimeout ?? Infinity);
   const result = await (from === undefined ? new ClusterInit(call).run(request) : restore(call, from));
-  if (result.created && result.leader !== undefined) await awaitStartingMembers(call, deadline);
+  if ((result.created || result.repeated) && result.leader !== undefined) await awaitStartingMembers(call, deadline);
   // The first leader decides the version.
   const versions = result.leader === undefined ? undefined : await readVersions(call);
   call.show(

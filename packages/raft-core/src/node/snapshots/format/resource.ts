@@ -42,6 +42,8 @@ export interface ResourceHeader {
   readonly splitKeys?: readonly string[] | undefined;
   /** @internal Only in a backup: its cluster had no other group. Older builds write none, and ignore it. */
   readonly isOnlyGroup?: true | undefined;
+  /** @internal Only in a backup of all shards, whose removals are then those of the map. Older builds ignore it. */
+  readonly shardPolicy?: object | undefined;
 }
 
 export interface ResourceOptions {
@@ -93,6 +95,8 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
     };
     const { results, checks, checkpoint, splitKeys } = parsed;
     if (splitKeys !== undefined && !areStrings(splitKeys)) throw new TypeError('the split keys are not strings');
+    const { shardPolicy } = parsed;
+    if (shardPolicy !== undefined && !(shardPolicy instanceof Object)) throw new TypeError('the policy is no object');
     if (checks !== undefined && !areIntegers(checks)) throw new TypeError('checks are not integers');
     if (checkpoint !== undefined && !isCheckpointHeader(checkpoint)) throw new TypeError('the checkpoint is invalid');
     if (results !== undefined && !isStoredResults(results)) throw new TypeError('results are not four integers');
@@ -109,6 +113,7 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       ...(checkpoint !== undefined && { checkpoint }),
       ...(splitKeys !== undefined && { splitKeys }),
       ...(parsed['isOnlyGroup'] === true && { isOnlyGroup: true }),
+      ...(shardPolicy !== undefined && { shardPolicy }),
     };
   } catch (error) {
     if (error instanceof UnknownEntryError) throw error;
