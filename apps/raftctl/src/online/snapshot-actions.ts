@@ -13,6 +13,7 @@ import { forwarded } from '@lolraft/raft-core/internal';
 import type { Call, OnlineCall } from '../command.js';
 import { hasShards } from './shards/has-shards.js';
 import { noteOtherGroups } from './one-group.js';
+import { saveAllGroups } from './save-groups.js';
 import { isKeyValueServer } from './key-value-server.js';
 
 /** Reads a state to its end, which verifies its checksums. raftctl does not know the app, so it only counts bytes. */
@@ -49,6 +50,8 @@ export async function save(call: SaveCall, file: string): Promise<number> {
   if (namedGroup !== undefined) return saveGroup(countBytes);
   const target = options.node === undefined ? connection : { ...connection, endpoints: [options.node] };
   if (!(await hasShards(target))) {
+    const ofAll = await saveAllGroups(call, [saving, file, countUnsharded]);
+    if (ofAll !== undefined) return ofAll;
     const code = await saveGroup(countUnsharded);
     await noteOtherGroups(call, 'the file has only');
     return code;

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { type FileHandle, link, open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { CorruptionError, InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
-import { openResource, type ResourceHeader } from '@lolraft/raft-core/internal';
+import { type ResourceHeader, verifyAnyBackup } from '@lolraft/raft-core/internal';
 import { LocalFileError } from '../client/local-file-error.js';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
 import { lacksHardLinks, rename, syncHandle } from '@lolraft/storage-kit/internal';
@@ -87,8 +87,7 @@ async function sendParts(
     }
   }
   try {
-    const { header, state } = await openResource(sent());
-    await readState(state);
+    const { header } = await verifyAnyBackup(sent(), readState);
     // Assigned by the generator, which the compiler cannot see.
     const { index, size } = checkComplete(last, received);
     checkIndex(header, index);
@@ -180,6 +179,6 @@ export interface FileInfo extends ResourceHeader {
  * @throws {LocalFileError | CorruptionError | UnknownEntryError}
  */
 export async function inspectFile(file: string, readState: StateReader): Promise<FileInfo> {
-  const { header, state } = await openResource(readFile(file));
-  return { ...header, counts: await readState(state) };
+  const { header, result, groups } = await verifyAnyBackup(readFile(file), readState);
+  return { ...header, counts: { ...result, ...(groups && { 'other groups': groups.saved.length }) } };
 }

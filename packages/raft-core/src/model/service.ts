@@ -594,6 +594,8 @@ export interface FailedCheck {
 export interface BackupStatus {
   /** Milliseconds since the latest moment whose state can be restored. Only the node that writes the archive knows. */
   readonly age?: number;
+  /** With groups beside `main`: milliseconds since the oldest of their newest backups. */
+  readonly groupsAge?: number;
 }
 
 /** How a replica differs from others, or from its own log. */

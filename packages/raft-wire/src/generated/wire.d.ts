@@ -7798,6 +7798,9 @@ export namespace lol {
             /** Milliseconds since the latest moment whose state can be restored. Only at the node that writes the archive. */
             age?: (number|null);
 
+            /** With groups beside main: milliseconds since the oldest of their newest backups. */
+            groupsAge?: (number|null);
+
             /**
              * Encodes the specified BackupStatus message. Does not implicitly {@link lol.v1.BackupStatus.verify|verify} messages.
              * @param message BackupStatus message or plain object to encode
@@ -7824,6 +7827,9 @@ export namespace lol {
 
                 /** Milliseconds since the latest moment whose state can be restored. Only at the node that writes the archive. */
                 age?: (number|null);
+
+                /** With groups beside main: milliseconds since the oldest of their newest backups. */
+                groupsAge?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -3382,12 +3382,14 @@ class lol_v1_HostProblem {
 class lol_v1_BackupStatus {
   constructor(properties) {
     this.age = null;
+    this.groupsAge = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
     $checkDepth(depth);
     let v;
     if ((v = m.age) != null) w.uint32(9).double(v);
+    if ((v = m.groupsAge) != null) w.uint32(17).double(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3397,6 +3399,7 @@ class lol_v1_BackupStatus {
       const tag = r.tag();
       switch (tag) {
         case 9: m.age = r.double(); break;
+        case 17: m.groupsAge = r.double(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -19,9 +19,9 @@ import {
   type WaitingNode,
 } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
-import { hasGroupsOption } from './all-groups.js';
 import { ClusterInit, INIT_TIMEOUT, type InitResult, isInterrupted } from './cluster-init.js';
 import { awaitServing, type Round } from './serving-wait.js';
+import { awaitGroups } from './group-restore.js';
 import { progressOn } from './progress.js';
 import { START_TIME } from './starting-members.js';
 
@@ -85,7 +85,7 @@ export class ClusterRestore {
       for (const text of result.warnings) this.#call.terminal.note(`raftctl: warning: ${text}`);
       this.#note(created ? 'the members load the backup' : 'an earlier run has begun this restore');
       const leader = await this.#awaitServing(address, result);
-      await this.#warnOfOtherGroups(address);
+      await awaitGroups(this.#call, address, this.#deadline);
       const cluster = { clusterId: result.clusterId, created: true, restored: true, leader, members };
       return created ? cluster : { ...cluster, created: false, repeated: true };
     } finally {
@@ -146,17 +146,6 @@ export class ClusterRestore {
   #note(text: string): void {
     this.#call.terminal.progress(undefined);
     if (!this.#call.json) this.#call.terminal.note(`raftctl: ${text}`);
-  }
-
-  /** A program that creates its groups at each start would use up their names, which their own backups need. */
-  async #warnOfOtherGroups(address: string): Promise<void> {
-    // The restore has succeeded, so a node that stops now is no failure of it.
-    const [response] = await Promise.allSettled([hasGroupsOption(this.#call.client, address)]);
-    if (response.status === 'fulfilled' && response.value)
-      this.#call.terminal.note(
-        'raftctl: warning: only the group main is restored. Restore each other group before your program creates it ' +
-          'empty (docs/reference/groups.md#backups)',
-      );
   }
 
   /** Shows what the node does with the backup once it has all of it, until `signal` fires. Never rejects. */
