@@ -23,6 +23,8 @@ export type { SearchArchives } from './backup/restore-files.js';
 export { findRestorePoint } from './archive/restore-point.js';
 export { listHistories } from './archive/find-history.js';
 export { type History, historyText } from './archive/histories.js';
+export { type Fork, forkText, hasFork, overlapping, parseBranch, readBranch, readFork } from './archive/forks.js';
+export { LogTree } from './archive/log-tree.js';
 export { readLog } from './archive/log-reader.js';
 export { writeOrigin } from './archive/origin.js';
 export { storesOf } from './archive/own-history.js';

@@ -3,6 +3,7 @@ import { groupId, type RaftGroup } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { type BackupSource, Backups } from '../src/archive/backups.js';
+import { ForeignCheck } from '../src/archive/foreign-check.js';
 import { startLeaderWork } from '../src/archive/leader-work.js';
 import { readBackup } from '../src/archive/options.js';
 import { dateOfOrigin, type Origin } from '../src/archive/origin.js';
@@ -48,8 +49,9 @@ describe('the rules of an archive', () => {
 
   it('begins a backup after keep, although the newest is recent', async () => {
     const deps = await withBackups(1);
-    await new Backups(deps, failingSource(1), undefined, ignore).step();
-    await rejects(new Backups(deps, failingSource(2), undefined, ignore).step(), NO_SPACE);
+    const check = new ForeignCheck(deps, { ownLog: undefined, barrier: () => Promise.resolve(), onDivergence: ignore });
+    await new Backups(deps, failingSource(1), undefined, check).step();
+    await rejects(new Backups(deps, failingSource(2), undefined, check).step(), NO_SPACE);
   });
 
   it('prunes although the first backup of the leader fails', async () => {

@@ -43,7 +43,7 @@ async function contents(archive: Archive, segments?: Segment[]): Promise<string[
 
 const scheduleOf = (options = {}) => readBackup({ to: '/archive', ...options }, () => undefined);
 
-function prunerOf(archive: Archive, options: Partial<PruningOptions> = {}): () => Promise<void> {
+function prunerOf(archive: Archive, options: Partial<PruningOptions> = {}): () => Promise<boolean> {
   const { signal } = new AbortController();
   const usual = { schedule: scheduleOf(), onDamage: () => undefined };
   const pruning = new Pruning({ archive, history: 'h', signal, ...usual, ...options });

@@ -203,10 +203,10 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^raft-app\/restore\b/, sources: /\/renumber/ },
     {
       project: 'packages/node',
-      only: /^(archived-log|archive-rules|choose-history|retention|replay-start|restart-check)\b/,
+      only: /^(archived-log|archive-rules|log-tree|choose-history|retention|replay-start|restart-check)\b/,
       sources: /\/archive\//,
     },
-    { project: 'packages/lolraft', only: /^archive\/archiving\b/, sources: /\/archive\/(archiver|log-upload)/ },
+    { project: 'packages/lolraft', only: /^archive\/archiving\b/, sources: /\/archive\/(archiver|log-upload|own-log)/ },
     { project: 'packages/lolraft', only: /^archive\/histories\b/, sources: /\/archive\/(.*histor|bootstrap)/ },
     { project: 'packages/lolraft', only: /^archive\b/, sources: /\/archive\// },
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },

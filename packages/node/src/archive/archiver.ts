@@ -11,7 +11,9 @@
  * What must hold, and why it does:
  *
  * 1. A history has one log. Only applied entries are uploaded, and those are equal on all nodes. Before a node adds
- *    any, it compares the end of the history with its own log. So two leaders may overlap, and need no lock.
+ *    any, it compares the end of the history with its own log. So two leaders may overlap, and need no lock. A clone
+ *    can still add another log. Each segment is linked to the entry before it, so that shows: the leader then begins a
+ *    new history (`foreign-check.ts`), and a restore of the old one demands a choice (`forks.ts`).
  * 2. Each upload continues the previous one. If the entries between are lost, that is a gap: the leader reports it, and
  *    takes a backup. `raftctl compact` and the end of a log of calls wait for the upload, so that they cause none.
  * 3. The newest verified backup and the log after it are never deleted. Other objects are deleted only after their
@@ -29,12 +31,14 @@ import type { AppParts } from '../run/composition.js';
 import type { BackupSource } from './backups.js';
 import { type ArchiveDeps, ArchiveProblem } from './deps.js';
 import { POLL_INTERVAL, startLeaderWork } from './leader-work.js';
+import { LogLag } from './log-lag.js';
 import { LogTail } from './log-tail.js';
 import { LogUpload } from './log-upload.js';
 import { MemberCheck } from './member-check.js';
 import type { BackupSchedule } from './options.js';
 import type { Origin } from './origin.js';
 import { historyOf } from './own-history.js';
+import { OwnLog } from './own-log.js';
 import { lastSegments, listBackups, SHARDS } from './parts.js';
 import type { RecordOptions } from './record-writer.js';
 import { ReplayStart } from './replay-start.js';
@@ -67,6 +71,8 @@ interface Work {
 interface MemberWork extends Work {
   readonly group: RaftGroup;
   readonly check: MemberCheck;
+  /** Undefined with shards. */
+  readonly lag: LogLag | undefined;
 }
 
 interface TermWork extends Work {
@@ -180,6 +186,7 @@ export class Archiver {
   #replaceMember(host: RaftHost, origin?: Origin): void {
     const group = this.#runningGroup;
     this.#member?.stop.abort();
+    this.#term?.stop.abort();
     this.#member = group && this.#newMember(group, host.clusterId, origin);
   }
 
@@ -208,9 +215,27 @@ export class Archiver {
       const deps = { ...this.#depsOf(member.group, member.stop), history };
       void this.#switchBackup.step(deps, term?.upload?.end !== undefined);
     }
-    if (term !== undefined)
-      this.report.checkDates(this.#options.schedule, performance.now() - term.startedAt, term.upload !== undefined);
+    if (term !== undefined) this.report.checkDates(this.#options.schedule, performance.now() - term.startedAt);
+    if (member !== undefined) this.#trackLag(member, term?.upload?.end);
+    this.report.checkLag(this.#options.schedule, member?.lag?.lag ?? 0);
     this.report.logNew();
+  }
+
+  /** @param end that of the upload of the present term, if it has begun. */
+  #trackLag({ group, stop, check, lag }: MemberWork, end: number | undefined): void {
+    if (lag === undefined) return;
+    const { schedule, log } = this.#options;
+    lag.noteApplied(group.status().appliedIndex, group.isLeader && !check.isLoading);
+    if (end !== undefined) return lag.noteStored(end);
+    const store = async (): Promise<number> => {
+      const history = await check.lookUpHistory();
+      if (history === undefined) return 0;
+      const upload = new LogUpload({ ...this.#depsOf(group, stop), history }, this.#tail);
+      await upload.flush(undefined);
+      return Math.max(upload.listedEnd, upload.end ?? 0);
+    };
+    // The lag is reported, and the checks of the member and the leader name the cause.
+    lag.catchUp(schedule.logInterval, store).catch((err: unknown) => log.debug({ err }, 'the late log is not stored'));
   }
 
   #depsOf(group: RaftGroup, { signal }: AbortController): Omit<ArchiveDeps, 'history'> {
@@ -221,16 +246,17 @@ export class Archiver {
   #newMember(group: RaftGroup, cluster: string, origin: Origin | undefined): MemberWork {
     const stop = new AbortController();
     const { stored, app, label, hasRandomId } = this.#options;
+    const ownLog = app.saveShards === undefined ? new OwnLog(group, this.#tail) : undefined;
     const options = {
       cluster,
       store: stored.store,
-      hasShards: app.saveShards !== undefined,
+      ownLog,
       label,
       origin,
       hasRandomId,
     };
     const check = new MemberCheck(this.#depsOf(group, stop), options);
-    return { key: historyOf(cluster, group.log.lastTerm), group, stop, check };
+    return { key: historyOf(cluster, group.log.lastTerm), group, stop, check, lag: ownLog && new LogLag() };
   }
 
   #lead({ group, check }: MemberWork, history: string, key: string): TermWork {
@@ -255,6 +281,11 @@ export class Archiver {
         replayStart.limitTo(group.status().appliedIndex);
       },
       onDivergence() {
+        log.warn(
+          {},
+          `the history ${history} in the archive ${deps.archive.location} has another log than this cluster, which ` +
+            'goes on in a history of its own. If a copy of this cluster runs, stop it or give it another archive',
+        );
         stop.abort();
         check.leave(history);
       },

@@ -2,6 +2,7 @@ import type { MaybePromise, SnapshotPart } from '@lolraft/raft-core';
 import { invariant, type ResourceHeader } from '@lolraft/raft-core/internal';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
+import type { ForeignCheck } from './foreign-check.js';
 import type { LogUpload } from './log-upload.js';
 import { type Backup, listBackups, newBackup, SHARDS, segmentsAfter, unbroken } from './parts.js';
 import { hasGoneBack, putPositions, readPositions } from './positions.js';
@@ -42,8 +43,7 @@ export class Backups {
   readonly #source: BackupSource;
   /** Undefined with shards. */
   readonly #log: LogUpload | undefined;
-  /** See `LeaderOptions`. It fires the signal. */
-  readonly #onDivergence: () => void;
+  readonly #foreignCheck: ForeignCheck;
   /** The newest first. */
   #backups: readonly Backup[] = [];
   readonly #damaged = new Set<string>();
@@ -56,8 +56,8 @@ export class Backups {
   /** The last backup of this term. The `replayBuild` of another leader's backup is not known. */
   #taken: { readonly name: string; readonly replayBuild: string | undefined } | undefined;
 
-  constructor(deps: ArchiveDeps, source: BackupSource, log: LogUpload | undefined, onDivergence: () => void) {
-    this.#onDivergence = onDivergence;
+  constructor(deps: ArchiveDeps, source: BackupSource, log: LogUpload | undefined, foreignCheck: ForeignCheck) {
+    this.#foreignCheck = foreignCheck;
     this.#deps = deps;
     this.#source = source;
     this.#log = log;
@@ -115,6 +115,7 @@ export class Backups {
       this.#setVerified(backups.find((each) => marks.has(markKey(each))));
     }
     const segments = backup && this.#log ? await segmentsAfter(archive, history, backup.index, signal) : [];
+    await this.#foreignCheck.check({ backups, segments });
     const chain = unbroken(segments, backup?.index ?? 0);
     const reached = (chain.at(-1) ?? backup)?.index ?? end;
     this.#logBytes = chain.reduce((sum, { size }) => sum + size, 0) - bytes;
@@ -133,7 +134,7 @@ export class Backups {
     const [version, replayBuild] = [this.#source.version(), this.#source.replayBuild?.()];
     const [previous] = this.#backups;
     const earlier = previous?.version === SHARDS ? await readPositions(archive, previous, signal) : undefined;
-    const onDivergence = this.#onDivergence;
+    const { addOwn, onDivergence } = this.#foreignCheck;
     const shards: ResourceHeader[] = [];
     const parts = this.#source.save(signal, { onSaved: (headers) => shards.push(...headers) })[Symbol.asyncIterator]();
     try {
@@ -148,6 +149,7 @@ export class Backups {
         // Before the backup exists, so that none lacks them.
         if (shards.length > 0) await putPositions(archive, backup, shards, signal);
       }
+      addOwn(backup);
       await archive.put(backup.name, throttled(bytes(), signal), signal);
       this.#taken = { name: backup.name, replayBuild };
       return backup;

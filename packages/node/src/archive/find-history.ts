@@ -1,12 +1,14 @@
 // Lists an archive for `chooseHistory`, and turns a missing or ambiguous choice into an error.
 import { type Archive, InvalidArgumentError } from '@lolraft/raft-core';
 import { areRelatives, type ChosenHistory, type ClusterChoice, candidatesOf, chooseHistory } from './choose-history.js';
+import { parseBranch } from './forks.js';
 import { endsText, type History, historyText, type ListedHistory, listRecords, withEnds } from './histories.js';
 import type { Point } from './parts.js';
 
-/** Those with this name, id, or start of an id. @throws {InvalidArgumentError} if there is none. */
+/** Those with this name, id, start of an id, or branch. @throws {InvalidArgumentError} if there is none. */
 export async function listHistories(archive: Archive, cluster?: string, signal?: AbortSignal): Promise<History[]> {
-  return await withEnds(archive, requireCandidates(archive, await listRecords(archive, signal), { cluster }), signal);
+  const choice = { cluster: parseBranch(cluster)?.history ?? cluster };
+  return await withEnds(archive, requireCandidates(archive, await listRecords(archive, signal), choice), signal);
 }
 
 /** @throws {InvalidArgumentError} if no history fits, or more than one. */

@@ -1,5 +1,6 @@
 import { type BackupSource, Backups } from './backups.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, repeat } from './deps.js';
+import { ForeignCheck } from './foreign-check.js';
 import { ForkCheck } from './fork-check.js';
 import type { LogUpload } from './log-upload.js';
 import { UPLOADS_PER_MERGE } from './merge.js';
@@ -17,17 +18,18 @@ export interface LeaderOptions {
   readonly upload: LogUpload | undefined;
   /** See `LogUpload.open`. */
   readonly barrier: () => Promise<unknown>;
-  /** Called if the history has another log than this node. Nothing is stored in it then. */
+  /** Called if the history has another log than this node. Nothing more is stored in it then. */
   readonly onDivergence: () => void;
 }
 
 /** Runs the leader's jobs until the signal fires. Each has its own loop, so that a slow one delays no other. */
 export function startLeaderWork(deps: ArchiveDeps, options: LeaderOptions): void {
-  const { source, upload } = options;
-  const backups = new Backups(deps, source, upload, options.onDivergence);
-  if (upload !== undefined) void uploadLog(deps, upload, options);
+  const { source, upload, barrier, onDivergence } = options;
+  const foreignCheck = new ForeignCheck(deps, { ownLog: upload?.ownLog, barrier, onDivergence });
+  const backups = new Backups(deps, source, upload, foreignCheck);
+  if (upload !== undefined) void uploadLog(deps, upload, foreignCheck, options);
   // Also if no backup succeeds: only pruning frees space in a full archive.
-  void prune(deps, backups, options);
+  void prune(deps, backups, foreignCheck, options);
   let hasBackup = false;
   void repeat(deps, 'backup', MAX_RETRY, async () => {
     // While the log cannot be stored, neither can a backup.
@@ -39,14 +41,19 @@ export function startLeaderWork(deps: ArchiveDeps, options: LeaderOptions): void
   });
 }
 
-function uploadLog(deps: ArchiveDeps, upload: LogUpload, { barrier, onDivergence }: LeaderOptions): Promise<void> {
+function uploadLog(
+  deps: ArchiveDeps,
+  upload: LogUpload,
+  foreignCheck: ForeignCheck,
+  { barrier, onDivergence }: LeaderOptions,
+): Promise<void> {
   const { report, schedule, signal } = deps;
   let dueAt = 0;
   return repeat(deps, 'log', schedule.logInterval, async () => {
     const startedAt = performance.now();
     if (startedAt < dueAt && !upload.isBehind) return Math.min(POLL_INTERVAL, dueAt - startedAt);
     dueAt = 0;
-    if (upload.end === undefined && !(await upload.open(barrier)) && !signal.aborted) onDivergence();
+    if (upload.end === undefined && !(await upload.open(barrier, foreignCheck)) && !signal.aborted) onDivergence();
     await upload.upload();
     if (!signal.aborted) report.completeAt = startedAt;
     dueAt = startedAt + schedule.logInterval;
@@ -54,21 +61,35 @@ function uploadLog(deps: ArchiveDeps, upload: LogUpload, { barrier, onDivergence
   });
 }
 
-function prune(deps: ArchiveDeps, backups: Backups, { upload }: LeaderOptions): Promise<void> {
+function prune(
+  deps: ArchiveDeps,
+  backups: Backups,
+  foreignCheck: ForeignCheck,
+  { upload }: LeaderOptions,
+): Promise<void> {
   const { report, schedule, signal } = deps;
   const onDamage = ({ index }: Segment): void => {
     if (upload !== undefined) upload.hasGap ||= index > (backups.verified?.index ?? 0);
   };
-  const pruning = new Pruning({ ...deps, onDamage });
+  const onFork = (): void => {
+    if (!signal.aborted) foreignCheck.onDivergence();
+  };
+  const pruning = new Pruning({
+    ...deps,
+    onDamage,
+    onFork,
+    onNamed: foreignCheck.addOwn,
+    mayPrune: foreignCheck.check,
+  });
   let done: string | undefined;
   let pausedUntil = 0;
   return repeat(deps, 'pruning', MAX_RETRY, async () => {
     const { verified } = backups;
-    if (verified === undefined) return POLL_INTERVAL;
+    if (verified === undefined || !foreignCheck.mayPrune) return POLL_INTERVAL;
     const due = [verified.name, Math.floor((upload?.segments ?? 0) / UPLOADS_PER_MERGE)].join();
     if (due !== done && (schedule.prune || performance.now() >= pausedUntil)) {
       const startedAt = performance.now();
-      await pruning.run(verified);
+      if (!(await pruning.run(verified))) return POLL_INTERVAL;
       done = due;
       if (!signal.aborted) report.prunedAt = Date.now();
       // If the originals stay, each listing is long.

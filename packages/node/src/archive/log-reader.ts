@@ -13,7 +13,7 @@ export interface Gap {
 /**
  * Yields each entry after `after` once, up to `to` or the end of `listed`. The leader may merge segments meanwhile, so
  * it lists the log again before it reports a gap.
- * @param listed the result of `segmentsAfter`.
+ * @param listed the result of `segmentsAfter`, or the segments of a branch. A new listing would add others to those.
  */
 export async function* readLog(
   archive: Archive,
@@ -26,6 +26,7 @@ export async function* readLog(
     listed.reduce((max, { index }) => Math.max(max, index), 0),
   );
   const failed = new Map<string, Error>();
+  const isBranch = listed[0]?.storedIndex !== undefined;
   let [segments, isFresh] = [listed, false];
   for (let next = after + 1; next <= last; ) {
     const from = next;
@@ -41,7 +42,7 @@ export async function* readLog(
         yield* entriesIn(read, next, last);
         next = segment.index + 1;
       }
-    } else if (isFresh) {
+    } else if (isFresh || isBranch) {
       const errors = segments.map(({ name, first, index }) => first <= from && from <= index && failed.get(name));
       next = usable[0]?.first ?? last + 1;
       yield { from, to: next - 1, damage: errors.find((error) => error instanceof CorruptionError)?.message };

@@ -1,7 +1,9 @@
 import { hasJoined, phaseOf } from '@lolraft/raft-client/internal';
 import { eraOf, membersOf } from '@lolraft/raft-core/internal';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, repeat } from './deps.js';
+import { matchHistory } from './history-match.js';
 import { historyOf, listMarked, type MarkedHistory, storesOf } from './own-history.js';
+import type { OwnLog } from './own-log.js';
 import { endOf, lastSegments, listBackups } from './parts.js';
 import { type RecordOptions, RecordWriter } from './record-writer.js';
 
@@ -18,7 +20,8 @@ export interface MemberOptions extends RecordOptions {
   readonly cluster: string;
   /** The id of this node's data directory. */
   readonly store: string;
-  readonly hasShards: boolean;
+  /** Undefined with shards. */
+  readonly ownLog: OwnLog | undefined;
 }
 
 /** Finds the history of this cluster in the archive, and checks that all members share it. It runs for one era. */
@@ -37,7 +40,10 @@ export class MemberCheck {
   #present: readonly string[] = [];
   #checked = { index: 0, at: -Infinity };
   #members = { key: '', since: 0 };
-  #diverged: string | undefined;
+  /** The history that this node has left as the leader of that term, until it has another. */
+  #diverged: { readonly id: string; readonly term: number } | undefined;
+  /** What comparisons have shown in one term: the histories with another log, and the newest if it has this log. */
+  #compared: { readonly term: number; readonly foreign: Set<string>; own?: string } = { term: -1, foreign: new Set() };
 
   constructor(deps: Omit<ArchiveDeps, 'history'>, options: MemberOptions) {
     this.#deps = deps;
@@ -53,6 +59,10 @@ export class MemberCheck {
     return this.#isLoading ? undefined : this.#leaderTerm;
   }
 
+  get isLoading(): boolean {
+    return this.#isLoading;
+  }
+
   run(): Promise<void> {
     const { logInterval } = this.#deps.schedule;
     return repeat(this.#deps, 'access', MAX_RETRY, () =>
@@ -62,7 +72,9 @@ export class MemberCheck {
 
   /** The leader has found another log in this history, so it begins a new one. */
   leave(history: string): void {
-    this.#diverged = history;
+    const term = this.#deps.group.log.lastTerm;
+    this.#diverged = { id: history, term };
+    this.#comparedIn(term).foreign.add(history);
     this.history = this.#leaderTerm = undefined;
   }
 
@@ -74,8 +86,35 @@ export class MemberCheck {
     const [term, stores] = [group.log.lastTerm, storesOf(group.configuration)];
     if (!stores.includes(store)) return undefined;
     const marked = await listMarked(archive, { cluster, term, stores }, signal);
-    const own = marked.findLast(({ era, hasMember }) => hasMember && era === eraOf(term));
-    return own?.id === this.#diverged ? undefined : own?.id;
+    const ofEra = marked.filter(({ era }) => era === eraOf(term));
+    return (await this.#choose(ofEra, term))?.id;
+  }
+
+  #comparedIn(term: number): { readonly foreign: Set<string>; own?: string } {
+    if (this.#compared.term !== term) this.#compared = { term, foreign: new Set() };
+    return this.#compared;
+  }
+
+  /**
+   * The history that this node continues, of those that name a member. A leader keeps its own for its term, whatever a
+   * clone begins. Otherwise it is the one that has most of this log, or else the newest that may have it.
+   */
+  async #choose(ofEra: readonly MarkedHistory[], term: number): Promise<MarkedHistory | undefined> {
+    const { archive, signal } = this.#deps;
+    const { ownLog } = this.#options;
+    const compared = this.#comparedIn(term);
+    const marked = ofEra.filter(({ hasMember }) => hasMember).reverse();
+    const current = marked.find(({ id }) => id === this.history);
+    if (current !== undefined && this.#leaderTerm === term) return current;
+    const mayBeOwn = ({ id }: MarkedHistory): boolean => id !== this.#diverged?.id && !compared.foreign.has(id);
+    const candidates = marked.filter(mayBeOwn);
+    const [newest] = candidates;
+    if (marked.length === 1 || newest?.id === compared.own) return newest;
+    const { best, foreign = [] } = ownLog === undefined ? {} : await matchHistory(archive, candidates, ownLog, signal);
+    for (const id of foreign) compared.foreign.add(id);
+    if (best !== undefined && best === candidates.find(mayBeOwn)) compared.own = best.id;
+    // A clone is at work, so a history that cannot be compared may be the one that it has just begun.
+    return best ?? (this.#diverged?.term === term ? undefined : candidates.find(mayBeOwn));
   }
 
   async #check(): Promise<void> {
@@ -121,20 +160,28 @@ export class MemberCheck {
     const [{ isLeader }, { lastTerm: term }] = [group, group.log];
     const marked = await listMarked(archive, { cluster, term, stores }, signal);
     const ofEra = marked.filter(({ era }) => era === eraOf(term));
-    let own: MarkedHistory | undefined = ofEra.findLast(({ hasMember }) => hasMember);
-    if (own === undefined || own.id === this.#diverged) {
+    const diverged = this.#diverged;
+    let own = await this.#choose(ofEra, term);
+    if (own === undefined) {
       if (ofEra.length > 0) this.history = this.#leaderTerm = undefined;
       // The history may belong to a member that a follower does not know yet, or that was added during the listing.
       if (ofEra.length > 0 && !(isLeader && stores.join() === storesOf(group.configuration).join())) return;
       const generation = (ofEra.at(-1)?.generation ?? -1) + 1;
-      own = { id: historyOf(cluster, term, generation), era: eraOf(term), generation, stores: [], hasMember: true };
-      this.#diverged = undefined;
+      const id = historyOf(cluster, term, generation);
+      // If a later request fails, the next check goes on with this one.
+      this.#comparedIn(term).own = id;
+      // They have shown their access, and may look for the new history only minutes later.
+      const known =
+        ofEra.find((each) => each.id === diverged?.id)?.stores.filter((each) => stores.includes(each)) ?? [];
+      for (const each of known) await archive.put(`members/${id}/${each}`, [Buffer.from('\n')], signal);
+      own = { id, era: eraOf(term), generation, stores: known, hasMember: true };
     }
     if (!own.stores.includes(store)) await archive.put(`members/${own.id}/${store}`, [Buffer.from('\n')], signal);
     this.#present = [...own.stores, store];
     if (isLeader || (origin !== undefined && this.records.record === undefined))
       await this.records.ensure(own, marked.includes(own) ? marked.slice(0, marked.indexOf(own)) : marked, stores);
-    if (own.id === this.#diverged) return;
+    if (this.#diverged !== diverged) return;
+    this.#diverged = undefined;
     this.history = own.id;
     if (isLeader) this.#leaderTerm = term;
   }
@@ -148,7 +195,7 @@ export class MemberCheck {
     if (group.isLeader || history === undefined) return !group.isLeader;
     if (startedAt < this.#expected.at) return this.#isLagging;
     const { index } = this.#expected;
-    const { hasShards } = this.#options;
+    const hasShards = this.#options.ownLog === undefined;
     const [segment] = hasShards ? [] : await lastSegments(archive, history, 1, signal);
     const [backup] = (segment?.index ?? -1) >= index ? [] : await listBackups(archive, history, signal);
     const end = endOf(backup, segment);

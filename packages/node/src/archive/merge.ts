@@ -1,5 +1,8 @@
-// A merged segment has the format of any other, so each build can read it.
+// A merged segment has the format of any other, so each build can read it. It keeps the link of its first
+// source. The other links go, so they are checked before, as are the overlaps.
 import { type Archive, CorruptionError } from '@lolraft/raft-core';
+import type { EntryId } from './entry-id.js';
+import { LogTree } from './log-tree.js';
 import { MAX_SKEW, type Segment } from './parts.js';
 import { type DatedBatch, entriesIn, PARALLEL_REQUESTS, putSegment, readSegments } from './segment.js';
 
@@ -70,7 +73,16 @@ export interface MergeOptions {
   readonly mayDelete: boolean;
   /** Called for a damaged segment. It stays, and the caller leaves it out of the next merge. */
   readonly onDamage: (segment: Segment) => void;
+  /** Called if segments are of different logs. They stay, and the merge ends. */
+  readonly onFork?: (() => void) | undefined;
+  /** Called before a merged segment is stored. */
+  readonly onNamed?: ((segment: Segment) => void) | undefined;
   readonly signal: AbortSignal;
+}
+
+interface RunContents {
+  readonly entries: readonly DatedBatch[];
+  readonly link: EntryId | undefined;
 }
 
 /**
@@ -83,9 +95,14 @@ export async function mergeSegments(segments: readonly Segment[], options: Merge
   const savingOf = ({ sources, contained }: Run): number => sources.length - 1 + (mayDelete ? contained.length : 0);
   if (runs.reduce((sum, run) => sum + savingOf(run), 0) < MIN_SAVING) return;
   for (const { sources, contained } of runs.filter((run) => savingOf(run) > 0)) {
-    const entries = await readIntact(sources, options);
-    if (entries === undefined) continue;
-    if (sources.length > 1) await storeMerged((sources[0] as Segment).history, entries, options);
+    const compared = mayDelete ? contained : [];
+    const tree = new LogTree({ backups: [], segments: [...sources, ...compared] });
+    const contents = await readIntact(sources, tree, options);
+    if (contents === undefined) continue;
+    for await (const [segment, read, link] of readSegments(archive, compared, signal))
+      if (!(read instanceof Error)) tree.addSegment(segment, read, link);
+    if (tree.hasFork) return options.onFork?.();
+    if (sources.length > 1) await storeMerged((sources[0] as Segment).history, contents, options);
     if (mayDelete) await deleteAll(archive, sources.length > 1 ? [...contained, ...sources] : contained, signal);
   }
 }
@@ -93,20 +110,26 @@ export async function mergeSegments(segments: readonly Segment[], options: Merge
 /** Undefined if a source is damaged, or another leader has merged it. */
 async function readIntact(
   sources: readonly Segment[],
+  tree: LogTree,
   { archive, onDamage, signal }: MergeOptions,
-): Promise<DatedBatch[] | undefined> {
+): Promise<RunContents | undefined> {
   let entries: DatedBatch[] | undefined = [];
-  for await (const [segment, read] of readSegments(archive, sources, signal)) {
+  let firstLink: EntryId | undefined;
+  for await (const [segment, read, link] of readSegments(archive, sources, signal)) {
     if (read instanceof CorruptionError) onDamage(segment);
     if (read instanceof Error) entries = undefined;
-    else entries?.push(...entriesIn(read, (entries.at(-1)?.batch.lastIndex ?? 0) + 1));
+    else {
+      if (segment === sources[0]) firstLink = link;
+      tree.addSegment(segment, read, link);
+      entries?.push(...entriesIn(read, (entries.at(-1)?.batch.lastIndex ?? 0) + 1));
+    }
   }
-  return entries;
+  return entries && { entries, link: firstLink };
 }
 
-async function storeMerged(history: string, entries: readonly DatedBatch[], options: MergeOptions): Promise<void> {
-  const { archive, mayDelete, signal } = options;
-  const merged = await putSegment(archive, history, entries, signal);
+async function storeMerged(history: string, { entries, link }: RunContents, options: MergeOptions): Promise<void> {
+  const { archive, mayDelete, onNamed, signal } = options;
+  const merged = await putSegment(archive, history, entries, signal, { link, onNamed });
   for await (const [, readBack] of readSegments(archive, [merged], signal)) {
     // The next attempt needs the name.
     if (readBack instanceof CorruptionError && mayDelete) await archive.delete(merged.name, signal);

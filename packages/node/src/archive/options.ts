@@ -46,7 +46,7 @@ export interface RestoreTarget {
   readonly at?: Date | string | undefined;
   /** The state just before the entry with this index. */
   readonly before?: number | undefined;
-  /** A cluster's name, or the start of its id, if the archive has several that fit. */
+  /** A cluster's name, or the start of its id, if the archive has several that fit. Or a branch that an error names. */
   readonly cluster?: string | undefined;
 }
 

@@ -9,7 +9,7 @@
  *   histories/HISTORY/ID                            the record of the history
  *
  * ORDER falls as INDEX grows. Only older builds need it: no result depends on the order of a listing. Committed
- * entries are equal on all nodes, so segments may overlap.
+ * entries are equal on all nodes, so segments may overlap. Those of clones differ: see `forks.ts`.
  */
 import { type Archive, systemClock } from '@lolraft/raft-core';
 import { TimeSlicer } from '@lolraft/raft-core/internal';
@@ -35,6 +35,14 @@ export interface Backup extends Part {
 
 export interface Segment extends Part {
   readonly first: number;
+  /** The last index in the object, if only the entries up to `index` count. */
+  readonly storedIndex?: number;
+}
+
+/** Of one history. The newest backup is the first. */
+export interface Parts {
+  readonly backups: readonly Backup[];
+  readonly segments: readonly Segment[];
 }
 
 export const SHARDS = 'shards';
@@ -85,6 +93,8 @@ const byName = (a: Part, b: Part): number => Number(a.name > b.name) - Number(a.
 const newestFirst = (a: Part, b: Part): number => b.index - a.index || b.date - a.date || byName(a, b);
 /** A segment comes before those that it contains. The order is total, so two leaders agree on which is redundant. */
 const logOrder = (a: Segment, b: Segment): number => a.first - b.first || b.index - a.index || byName(a, b);
+
+export const inLogOrder = (segments: readonly Segment[]): Segment[] => segments.toSorted(logOrder);
 
 /** The newest first. Without `history`, those of all. */
 export async function listBackups(archive: Archive, history?: string, signal?: AbortSignal): Promise<Backup[]> {

@@ -9,6 +9,7 @@ import type { BackupSchedule } from './options.js';
 const GRACE = {
   access: 5_000,
   log: 3_000,
+  lag: 3_000,
   backup: 0,
   fork: 0,
   gap: 0,
@@ -83,21 +84,26 @@ export class ArchiveReport {
       notice(this.#log, {}, `the archive ${this.#location} works again`);
   }
 
-  /** The next leader reports what still holds. */
+  /** The next leader reports what still holds. Access and lag do not depend on the term. */
   endTerm(): void {
-    for (const kind of this.#problems.keys()) if (kind !== 'access') this.#problems.delete(kind);
+    for (const kind of this.#problems.keys()) if (kind !== 'access' && kind !== 'lag') this.#problems.delete(kind);
     this.newestEntry = this.newestBackup = this.completeAt = this.prunedAt = undefined;
+  }
+
+  /** Call it regularly. @param lag see `LogLag`. */
+  checkLag({ logInterval }: BackupSchedule, lag: number): void {
+    // An error of the upload says more.
+    const isLate = lag > logInterval + LOG_DELAY && (this.#problems.has('lag') || !this.#problems.has('log'));
+    this.set('lag', isLate ? 'takes the log too slowly' : undefined);
   }
 
   /**
    * Reports dates that are too old, unless an error says why. Call it regularly at the leader.
    * @param termAge milliseconds for which it has led.
    */
-  checkDates({ every, logInterval }: BackupSchedule, termAge: number, hasLog: boolean): void {
+  checkDates({ every }: BackupSchedule, termAge: number): void {
     const isOld = (date = 0): boolean => termAge > BACKUP_DELAY && Date.now() - date > every + BACKUP_DELAY;
-    const logAge = this.completeAt === undefined ? termAge : performance.now() - this.completeAt - logInterval;
     const report = (kind: ProblemKind, text: string): unknown => this.#problems.has(kind) || this.set(kind, text);
-    if (hasLog && logAge > LOG_DELAY) report('log', 'takes the log too slowly');
     if (isOld(this.newestBackup?.date)) report('backup', 'takes a backup too slowly');
     else if (isOld(this.prunedAt)) report('pruning', 'is pruned too slowly');
   }
@@ -106,7 +112,8 @@ export class ArchiveReport {
   status(): BackupStatus {
     const { newestBackup, newestEntry = newestBackup, completeAt } = this;
     if (newestBackup === undefined || newestEntry === undefined) return {};
-    const isCurrent = completeAt !== undefined && !this.#problems.has('log') && !this.#problems.has('gap');
+    const isCurrent =
+      completeAt !== undefined && (['log', 'lag', 'gap'] as const).every((kind) => !this.#problems.has(kind));
     return { age: isCurrent ? performance.now() - completeAt : Math.max(0, Date.now() - newestEntry.date) };
   }
 

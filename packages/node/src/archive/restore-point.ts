@@ -13,12 +13,15 @@ import { encodeBundle } from './bundle.js';
 import { limitsOf, type RestoreTarget } from './options.js';
 import { isWithin } from './choose-history.js';
 import { findHistory } from './find-history.js';
+import { forkText, hasFork, overlapping, parseBranch, readBranch, readFork } from './forks.js';
 import { endsText, hasData, historyText } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import { readLog } from './log-reader.js';
 import {
   type Backup,
+  endOf,
   MAX_SKEW,
+  type Parts,
   type Point,
   pointText,
   type Segment,
@@ -53,7 +56,7 @@ export interface RestorePoint {
 
 /**
  * Finds the backup and the entries that lead to `target`, and verifies them.
- * @throws {InvalidArgumentError} if the archive does not have that point.
+ * @throws {InvalidArgumentError} if the archive does not have that point, or has it in several logs.
  * @throws {CorruptionError} with the last point that can be restored, if a part is damaged or missing.
  */
 export async function findRestorePoint(
@@ -63,12 +66,20 @@ export async function findRestorePoint(
 ): Promise<RestorePoint> {
   const { label, signal } = options;
   const limits = limitsOf(target);
-  const { history, newer } = await findHistory(archive, limits, { cluster: target.cluster, label }, signal);
-  const { id, end, record } = history;
-  if (!history.backups.some((each) => isWithin(each, limits)))
-    throw new InvalidArgumentError(
-      `${archive.location} begins later, at ${pointText(history.backups.at(-1) as Backup)}`,
-    );
+  const branch = parseBranch(target.cluster);
+  const cluster = branch?.history ?? target.cluster;
+  const { history, newer } = await findHistory(archive, limits, { cluster, label }, signal);
+  const { id, record } = history;
+  const hasShards = history.backups[0]?.version === SHARDS;
+  const isBranch = branch?.history === id && !hasShards;
+  const listed = { backups: history.backups, segments: await segmentsAfter(archive, id, 0, signal) };
+  const parts = isBranch ? await readBranch(archive, listed, branch, signal) : listed;
+  const { backups } = parts;
+  const end = isBranch
+    ? endOf(backups[0] as Backup, unbroken(parts.segments, (backups[0] as Backup).index).at(-1))
+    : history.end;
+  if (!backups.some((each) => isWithin(each, limits)))
+    throw new InvalidArgumentError(`${archive.location} begins later, at ${pointText(backups.at(-1) as Backup)}`);
   if (label?.name !== undefined && record?.name !== undefined && !isSameCluster(record, label))
     options.warn(`"${label.name}" begins with the data of another cluster, ${historyText(history)}`);
   for (const child of history.children.filter((each) => !hasData(each)))
@@ -81,7 +92,6 @@ export async function findRestorePoint(
       `${historyText(history)} ends at ${pointText(end)}, and a related history is newer: ${endsText(newer)}. ` +
         'Its writes are restored only if you choose it',
     );
-  const hasShards = history.backups[0]?.version === SHARDS;
   if (hasShards && target.before !== undefined)
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');
   if (limits.index > end.index && target.before !== undefined)
@@ -89,22 +99,21 @@ export async function findRestorePoint(
   if (limits.date > end.date && target.at !== undefined) options.warn(`the history ends earlier, at ${pointText(end)}`);
   const backup = await intactBackup(
     archive,
-    history.backups.filter((each) => isWithin(each, limits)),
+    backups.filter((each) => isWithin(each, limits)),
     options,
   );
-  const segments = await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal);
-  const {
-    point,
-    configuration,
-    isReached,
-    damage,
-    later = [],
-  } = await scan(archive, segments, backup, limits, options);
+  const segments = parts.segments.filter(({ index }) => target.at !== undefined || index > backup.index);
+  let scanned = await scan(archive, segments, backup, limits, options);
+  if (!hasShards && !isBranch) {
+    const index = await lastCertainIndex(archive, parts, backup, scanned.point, limits, options);
+    if (index < scanned.point.index) scanned = await scan(archive, segments, backup, { ...limits, index }, options);
+  }
+  const { point, configuration, isReached, damage, later = [] } = scanned;
   // A backup's date is later than that of its last entry, so only shards compare it.
-  const dates = hasShards ? history.backups : [...segments, later].flat();
-  checkOrder(archive.location, dates, [...history.backups, ...segments], limits.date);
+  const dates = hasShards ? backups : [...segments, later].flat();
+  checkOrder(archive.location, dates, [...backups, ...segments], limits.date);
   if (!hasShards && !isReached && point.index < end.index) {
-    const next = history.backups.findLast(({ index }) => index > point.index && index > limits.index);
+    const next = backups.findLast(({ index }) => index > point.index && index > limits.index);
     throw new CorruptionError(
       `${archive.location} cannot restore that point, because ${damage ?? `entry ${point.index + 1} is missing`}. ` +
         `The last point before it is ${pointText(point)}: restore to before ${point.index + 1}` +
@@ -122,6 +131,40 @@ export async function findRestorePoint(
   const what = hasShards ? `the backup that began at ${new Date(point.date).toISOString()}` : pointText(point);
   const voters = configuration.voters.map((voter) => hostOfReplica(voter.id));
   return { description: `${what} of the cluster ${historyText(history)}`, history: id, voters, size, read };
+}
+
+/**
+ * The index up to which the history has only one log, as far as that concerns the point.
+ * @param reached where a scan has ended, which follows any of the logs.
+ * @throws {InvalidArgumentError} if the point lies behind a fork.
+ */
+async function lastCertainIndex(
+  archive: Archive,
+  parts: Parts,
+  backup: Backup & Configured,
+  reached: Point,
+  limits: Point,
+  options: SearchOptions,
+): Promise<number> {
+  const { onProgress, signal } = options;
+  const all = [...parts.backups, ...parts.segments];
+  const last = all.reduce((max, { index, date }) => (date <= limits.date ? Math.max(max, index) : max), reached.index);
+  const to = Math.min(limits.index, last + 1);
+  const earlier = overlapping(parts.segments).filter(({ index }) => index < backup.index);
+  const near = {
+    backups: parts.backups.filter(({ index }) => index >= backup.index && index <= to),
+    segments: [...earlier, ...parts.segments.filter(({ first, index }) => index >= backup.index && first <= to)],
+  };
+  onProgress('comparing the parts of the log');
+  const fork = (await hasFork(archive, near, signal)) ? await readFork(archive, parts, signal) : undefined;
+  if (fork === undefined || limits.index < fork.index) return Infinity;
+  // A date may lie before the fork, within the segments that have it.
+  const start = { ...backup, index: fork.index - 1, date: -1 };
+  let isBehind = all.some(({ index, date }) => index >= fork.index && date <= limits.date);
+  for (const segment of parts.segments.filter(({ first, index }) => first <= fork.index && fork.index <= index))
+    isBehind ||= (await scan(archive, [segment], start, limits, options)).point.date !== start.date;
+  if (!isBehind) return start.index;
+  throw new InvalidArgumentError(`the history ${backup.history} in ${archive.location} ${forkText(fork)}`);
 }
 
 /** A wrong clock can put dates out of order. Then a date names two points, and the restore must not guess. */

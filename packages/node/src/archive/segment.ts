@@ -1,4 +1,6 @@
 // A segment is one line with a checksum and JSON, and then entries as the log stores them, each with its own checksum.
+// Its *link* identifies the entry before its first. It is stored as a date mark of that entry with further numbers,
+// which older builds skip: [index, date, term, time, checksum], without the checksum if that is not known.
 // A merged segment is large, so all work on one is done in pieces, between which the event loop runs.
 import { crc32 } from 'node:zlib';
 import {
@@ -9,7 +11,8 @@ import {
   systemClock,
   UnknownEntryError,
 } from '@lolraft/raft-core';
-import { ChunkReader, TimeSlicer } from '@lolraft/raft-core/internal';
+import { ChunkReader, invariant, TimeSlicer } from '@lolraft/raft-core/internal';
+import type { EntryId } from './entry-id.js';
 import { newSegment, type Segment } from './parts.js';
 
 const HEADER_START = '{"format":1,"dates":[';
@@ -78,15 +81,34 @@ export function entriesIn(batches: readonly DatedBatch[], from: number, to = Inf
   });
 }
 
+export interface SegmentOptions {
+  /** The entry before the first, if it is known. */
+  readonly link?: EntryId | undefined;
+  /** Called before the segment is stored. */
+  readonly onNamed?: ((segment: Segment) => void) | undefined;
+}
+
+function linkMark({ index, term, time, checksum }: EntryId, date: number): number[] {
+  return [index, date, term, time, ...(checksum === undefined ? [] : [checksum])];
+}
+
+function linkIn([mark = []]: readonly (readonly number[])[], { first }: Segment): EntryId | undefined {
+  const [index, , term, time, checksum] = mark;
+  return index === first - 1 && term !== undefined && time !== undefined ? { index, term, time, checksum } : undefined;
+}
+
 /** Stores consecutive runs, at least one, as one segment. */
 export async function putSegment(
   archive: Archive,
   history: string,
   runs: readonly Entries[],
   signal?: AbortSignal,
+  { link, onNamed }: SegmentOptions = {},
 ): Promise<Segment> {
+  const { first, dates: firstDates } = runs[0] as Entries;
+  invariant(link === undefined || link.index === first - 1, 'a segment is linked to the entry before it');
   const slicer = new TimeSlicer(systemClock());
-  const marks: string[] = [];
+  const marks = link === undefined ? [] : [JSON.stringify(linkMark(link, (firstDates[0] as DateMark)[1]))];
   for (const { dates } of runs) {
     marks.push(JSON.stringify(dates).slice(1, -1));
     await slicer.yieldIfDue();
@@ -95,7 +117,8 @@ export async function putSegment(
   const chunks = [Buffer.from(`${crc32(header)} ${header}\n`), ...runs.map(({ bytes }) => bytes)];
   const size = chunks.reduce((sum, { length }) => sum + length, 0);
   const [index, date] = (runs.at(-1) as Entries).dates.at(-1) as DateMark;
-  const segment = newSegment({ history, first: (runs[0] as Entries).first, index, date, size });
+  const segment = newSegment({ history, first, index, date, size });
+  onNamed?.(segment);
   await archive.put(segment.name, joined(chunks), signal);
   return segment;
 }
@@ -145,8 +168,10 @@ function completeBytes(bytes: Buffer): number {
   return end;
 }
 
+type SegmentRead = readonly [segment: Segment, entries: DatedBatch[] | Error, link?: EntryId | undefined];
+
 /** @throws {CorruptionError | SnapshotNotFoundError | UnknownEntryError} */
-async function readSegment(archive: Archive, segment: Segment, signal?: AbortSignal): Promise<DatedBatch[]> {
+async function readSegment(archive: Archive, segment: Segment, signal?: AbortSignal): Promise<SegmentRead> {
   const chunks = archive.get(segment.name, signal)[Symbol.asyncIterator]();
   const reader = new ChunkReader(chunks);
   const slicer = new TimeSlicer(systemClock(), { sliceMs: 1 });
@@ -164,8 +189,8 @@ async function readSegment(archive: Archive, segment: Segment, signal?: AbortSig
       [next, rest] = [batch.lastIndex + 1, bytes.subarray(batch.byteLength)];
       await slicer.yieldIfDue();
     }
-    if (next - 1 !== segment.index) throw new CorruptionError(`it ends at entry ${next - 1}`);
-    return batches;
+    if (next - 1 !== (segment.storedIndex ?? segment.index)) throw new CorruptionError(`it ends at entry ${next - 1}`);
+    return [segment, entriesIn(batches, segment.first, segment.index), linkIn(dates, segment)];
   } finally {
     await chunks.return?.();
   }
@@ -181,10 +206,10 @@ export async function* readSegments(
   archive: Archive,
   segments: readonly Segment[],
   signal?: AbortSignal,
-): AsyncGenerator<readonly [Segment, DatedBatch[] | Error], void> {
-  const read = async (segment: Segment): Promise<readonly [Segment, DatedBatch[] | Error]> => {
+): AsyncGenerator<SegmentRead, void> {
+  const read = async (segment: Segment): Promise<SegmentRead> => {
     try {
-      return [segment, await readSegment(archive, segment, signal)];
+      return await readSegment(archive, segment, signal);
     } catch (error) {
       if (error instanceof SnapshotNotFoundError) return [segment, error];
       if (!isDamage(error)) throw error;

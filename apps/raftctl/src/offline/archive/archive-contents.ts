@@ -3,14 +3,18 @@ import { table } from '@lolraft/cli/internal';
 import { openBucket } from '@lolraft/cli/backup/internal';
 import {
   type Backup,
+  type Fork,
+  forkText,
   type History,
   historyText,
   isDamage,
   listHistories,
+  LogTree,
   openArchive,
   periodsOf,
   type Point,
   pointText,
+  readFork,
   readSegments,
   type Segment,
   SHARDS,
@@ -31,6 +35,8 @@ type ArchiveCall = Call<{ readonly cluster?: string }>;
 
 interface Listing extends History {
   readonly segments: readonly Segment[];
+  /** Only a verification finds it. */
+  readonly fork?: Fork | undefined;
 }
 
 /** By the name of each part that was read: what is wrong with it, if anything. */
@@ -49,16 +55,21 @@ export async function archiveVerify(call: ArchiveCall, location: string): Promis
   const damagedIn = (all: readonly Listing[]): number =>
     all.flatMap(({ backups, segments }) => [...backups, ...segments]).filter(({ name }) => problems.get(name)).length;
   let listings = await list(opened.archive, options.cluster);
+  const forks = new Map<string, Fork | undefined>();
   for (;;) {
-    for (const listing of listings)
-      await read(call, opened.archive, listing, problems).finally(() => terminal.progress(undefined));
+    for (const listing of listings) {
+      const tree = await read(call, opened.archive, listing, problems).finally(() => terminal.progress(undefined));
+      if (tree.hasFork) forks.set(listing.id, await readFork(opened.archive, listing));
+    }
     // A part that the leader has pruned or merged meanwhile is no damage.
     const current = damagedIn(listings) === 0 ? listings : await list(opened.archive, options.cluster);
     if (damagedIn(current) === damagedIn(listings)) break;
     listings = current.map((each) => upToFormerEnd(each, listings));
   }
+  listings = listings.map((listing) => ({ ...listing, fork: forks.get(listing.id) }));
   if (show(call, listings, problems)) return EXIT.ok;
-  if (!call.json) terminal.note(`raftctl: ${opened.archive.location} has damage or a gap`);
+  const what = listings.some(({ fork }) => fork !== undefined) ? 'different logs in one history' : 'damage or a gap';
+  if (!call.json) terminal.note(`raftctl: ${opened.archive.location} has ${what}`);
   return EXIT.failed;
 }
 
@@ -76,29 +87,34 @@ async function list(archive: Archive, cluster: string | undefined): Promise<List
   return listings;
 }
 
-/** Reads the parts that `problems` lacks, and adds them. */
-async function read({ terminal }: Call, archive: Archive, listing: Listing, problems: Problems): Promise<void> {
+/** Reads the parts that `problems` lacks, and adds them. Returns how they fit together. */
+async function read({ terminal }: Call, archive: Archive, listing: Listing, problems: Problems): Promise<LogTree> {
+  const tree = new LogTree(listing);
   const isNew = ({ name }: Backup | Segment): boolean => !problems.has(name);
-  for (const { name, date } of listing.backups.filter(isNew)) {
+  for (const backup of listing.backups.filter(isNew)) {
+    const { name, date, version } = backup;
     terminal.progress(`verifying the backup of ${dateText(date)}`);
     try {
-      await verifyBackupBytes(archive.get(name));
+      const header = await verifyBackupBytes(archive.get(name));
+      if (version !== SHARDS) tree.addBackup(backup, header);
       problems.set(name, undefined);
     } catch (error) {
       if (!isDamage(error)) throw error;
       problems.set(name, `${name} is damaged: ${error.message}`);
     }
   }
-  for await (const [segment, result] of readSegments(archive, listing.segments.filter(isNew))) {
+  for await (const [segment, result, link] of readSegments(archive, listing.segments.filter(isNew))) {
     terminal.progress(`verifying the log: ${pointText(segment)}`);
     problems.set(segment.name, result instanceof Error ? result.message : undefined);
+    if (!(result instanceof Error)) tree.addSegment(segment, result, link);
   }
+  return tree;
 }
 
-/** Prints what can be restored. Returns whether there is no damage and no gap. */
+/** Prints what can be restored. Returns whether there is no damage, no gap and no fork. */
 function show(call: Call, listings: readonly Listing[], problems?: Problems): boolean {
   const clusters = listings.map((listing) => summaryOf(listing, problems));
-  const ok = clusters.every(({ damaged = [], gaps }) => damaged.length + gaps.length === 0);
+  const ok = clusters.every(({ damaged = [], gaps, fork }) => damaged.length + gaps.length === 0 && fork === undefined);
   call.show(
     () => [
       clusters.map((each, i) => `${headingOf(listings[i] as Listing)}\n${summaryText(each)}`).join('\n\n'),
@@ -110,7 +126,7 @@ function show(call: Call, listings: readonly Listing[], problems?: Problems): bo
   return ok;
 }
 
-function summaryOf({ id, record, isEnd, backups, segments, end }: Listing, problems: Problems | undefined) {
+function summaryOf({ id, record, isEnd, backups, segments, end, fork }: Listing, problems: Problems | undefined) {
   const isIntact = ({ name }: Backup | Segment): boolean => problems?.get(name) === undefined;
   const shards = backups[0]?.version === SHARDS;
   const periods = shards ? [] : periodsOf(backups.filter(isIntact), segments.filter(isIntact));
@@ -126,7 +142,17 @@ function summaryOf({ id, record, isEnd, backups, segments, end }: Listing, probl
     parent: record?.parent?.history,
     isEnd,
     shards,
-    periods: periods.map(({ from, to }) => ({ from: shown(from), to: shown(to) })),
+    periods: periods.flatMap(({ from, to }) => {
+      // Behind a fork, only its branches can be restored.
+      const last = fork === undefined || to.index < fork.index ? to : fork.common;
+      return last === undefined || last.index < from.index ? [] : { from: shown(from), to: shown(last) };
+    }),
+    fork: fork && {
+      index: fork.index,
+      common: fork.common && shown(fork.common),
+      branches: fork.branches.map((branch) => ({ name: branch.name, end: shown(branch.end) })),
+      text: `this history ${forkText(fork)}`,
+    },
     gaps: shards ? [] : gaps.filter(({ from, to }, i) => from <= to && !isPending(from, periods[i]?.from)),
     backups: backups
       .filter(isIntact)
@@ -150,11 +176,12 @@ function headingOf(history: History): string {
   ].join('\n');
 }
 
-function summaryText({ shards, periods, gaps, backups, damaged = [] }: ReturnType<typeof summaryOf>): string {
+function summaryText({ shards, periods, gaps, fork, backups, damaged = [] }: ReturnType<typeof summaryOf>): string {
   const backupRows = backups.map(({ date, index, bytes }) => (shards ? [date] : [date, `${index}`, `${bytes ?? '-'}`]));
   return [
     ...periods.map(({ from, to }) => `can restore entry ${from.index} of ${from.date} to ${to.index} of ${to.date}`),
     ...gaps.map(({ from, to }) => `gap: the entries ${from} to ${to} cannot be restored`),
+    ...(fork === undefined ? [] : [`fork: ${fork.text}`]),
     ...damaged.map(printable),
     backups.length === 0
       ? 'no backup is intact'

@@ -4,10 +4,14 @@ import { printableJson } from '@lolraft/cli/internal';
 import { openBucket } from '@lolraft/cli/backup/internal';
 import {
   type Backup,
+  hasFork,
   type History,
   listBackups,
   listHistories,
   openArchive,
+  overlapping,
+  parseBranch,
+  readBranch,
   readLog,
   DatedBatch,
   historyText,
@@ -56,11 +60,20 @@ async function printLog(
   { id, backups }: History,
   { since, until }: Readonly<Record<'since' | 'until', number>>,
 ): Promise<number> {
-  const segments = await segmentsAfter(archive, id, 0);
+  const listed = { backups, segments: await segmentsAfter(archive, id, 0) };
+  const branch = parseBranch(options.cluster);
+  const { segments } = branch === undefined ? listed : await readBranch(archive, listed, branch);
+  if (branch === undefined && (await hasFork(archive, { backups: [], segments: overlapping(segments) }))) {
+    terminal.note(`raftctl: ${id} has different logs: give --cluster a branch that "raftctl archive verify" lists`);
+    return EXIT.failed;
+  }
   const start = segments.findIndex(({ date }) => date >= since);
   if (start < 0) return EXIT.ok;
   const skipped = segments.slice(0, start).reduce((max, { index }) => Math.max(max, index), 0);
-  const after = Math.max(skipped, Math.min((segments[0]?.first ?? 0) - 1, (backups.at(-1) as Backup).index));
+  const after = Math.max(
+    skipped,
+    Math.min((segments[0]?.first ?? 0) - 1, branch === undefined ? (backups.at(-1) as Backup).index : Infinity),
+  );
   let code: number = EXIT.ok;
   let outcomes: EntryOutcomes | undefined;
   for await (const read of readLog(archive, segments, { after })) {

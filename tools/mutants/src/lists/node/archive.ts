@@ -9,15 +9,15 @@ export const ARCHIVE: readonly Mutant[] = [
     'a-new-cluster-continues-the-archive-of-a-lost-one',
     RULE,
     'member-check',
-    'ofEra.findLast(({ hasMember }) => hasMember)',
-    'ofEra.at(-1)',
+    'ofEra.filter(({ hasMember }) => hasMember).reverse()',
+    'ofEra.toReversed()',
   ),
   one(
     'an-old-copy-continues-the-archive',
     RULE,
     'log-upload',
-    'if (!archived.equals(own.bytes)) return true;',
-    'if (!archived.equals(own.bytes)) return false;',
+    'if (differs) return false;',
+    'if (differs && appliedIndex < 0) return false;',
   ),
   one(
     'old-backups-are-deleted-for-an-unverified-one',
@@ -50,6 +50,8 @@ export const ARCHIVE: readonly Mutant[] = [
   one('no-backup-follows-keep', RULE, 'backups', 'newest.index < this.#source.keptAt() ||', ''),
   one('a-shard-with-a-lower-term-continues-the-archive', RULE, 'positions', 'position.term < term || ', ''),
   one('originals-are-deleted-for-a-damaged-merge', RULE, 'merge', 'if (readBack instanceof Error) throw readBack;', ''),
+  one('a-merge-spans-a-fork', RULE, 'merge', 'if (tree.hasFork) return options.onFork?.();', ''),
+  one('a-link-is-ignored', RULE, 'log-tree', 'return link && nodeOf(link, previous);', 'return link && previous[0];'),
   one('a-merge-spans-a-gap', RULE, 'merge', 'first <= previous.index + 1', 'first <= previous.index + 2'),
   one(
     'the-end-of-a-log-depends-on-the-listing',
@@ -96,13 +98,7 @@ export const ARCHIVE: readonly Mutant[] = [
     'await check.lookUpHistory();',
     'check.history;',
   ),
-  one(
-    'an-old-copy-continues-a-history-of-backups',
-    RULE,
-    'log-upload',
-    'return header.term !== term || header.time !== time;',
-    'return header.term !== term && header.time === time;',
-  ),
+  one('an-old-copy-continues-a-history-of-backups', RULE, 'own-log', 'if (isOwn === false) return different;', ''),
   one(
     'a-restart-hides-a-keep',
     RULE,

@@ -1,0 +1,27 @@
+import type { EntryBatch } from '@lolraft/raft-core';
+
+/**
+ * What tells an entry from that of another log. Two clones may use the same index and term, but hardly the same log
+ * time in milliseconds, with the same contents.
+ */
+export interface EntryId {
+  readonly index: number;
+  readonly term: number;
+  readonly time: number;
+  /** A snapshot does not have that of its last entry. */
+  readonly checksum?: number | undefined;
+}
+
+export function idIn(batch: EntryBatch, index: number): EntryId {
+  return { index, term: batch.term(index), time: batch.time(index), checksum: batch.checksum(index) };
+}
+
+/** For two entries with one index. */
+export function isSameEntry(a: EntryId, b: EntryId): boolean {
+  return a.term === b.term && a.time === b.time && (a.checksum ?? b.checksum) === (b.checksum ?? a.checksum);
+}
+
+/** Within one log, neither the term nor the log time ever falls. */
+export function mayPrecede(earlier: EntryId, later: EntryId): boolean {
+  return earlier.term <= later.term && earlier.time <= later.time;
+}

@@ -1,0 +1,106 @@
+import { type Archive, CorruptionError, EntryBatch, type RaftGroup } from '@lolraft/raft-core';
+import { type EntryId, idIn, isSameEntry, mayPrecede } from './entry-id.js';
+import { lastIndexOf, type LogTail } from './log-tail.js';
+import { LogTree, readBackupId } from './log-tree.js';
+import type { Backup, Parts, Segment } from './parts.js';
+import { type DatedBatch, type Entries, entriesIn, readSegments } from './segment.js';
+
+export const SEGMENT_BYTES = 4 * 1024 * 1024;
+/** Several, because entries without a command can be equal in two histories. */
+export const COMPARED_SEGMENTS = 4;
+
+export interface Comparison {
+  /** Whether the parts differ from this node's log, or from each other. */
+  readonly differs: boolean;
+  /** Those whose last entry this node has too. The others are ahead of it, damaged, or compacted here. */
+  readonly matched: readonly (Backup | Segment)[];
+  readonly damaged: readonly Segment[];
+}
+
+/** What to compare of a history. @param segments its newest, the oldest first. */
+export function newestParts({ backups: [backup], segments }: Parts): Parts {
+  const newest = segments.slice(-COMPARED_SEGMENTS);
+  const isRecent = backup !== undefined && backup.index >= (newest[0]?.first ?? 0) - 1;
+  return { backups: isRecent ? [backup] : [], segments: newest };
+}
+
+/** The applied entries that this node still has. */
+export class OwnLog {
+  readonly tail: LogTail;
+  readonly #group: RaftGroup;
+
+  constructor(group: RaftGroup, tail: LogTail) {
+    this.#group = group;
+    this.tail = tail;
+  }
+
+  /** Empty if the entry is compacted. Only a leader reads its log. */
+  async read(from: number, maxBytes = SEGMENT_BYTES): Promise<Entries[]> {
+    const { tail } = this;
+    const runs = tail.from(from, maxBytes);
+    if (runs.length > 0 || !this.#group.isLeader) return runs;
+    const read = await this.#group.readApplied(from, maxBytes);
+    if (read === undefined) return [];
+    // The tail has better dates for its part, and these entries are older than those.
+    const batch = read.slice(from, Math.min(read.lastIndex, Math.max(from, tail.firstIndex - 1)));
+    return [{ first: from, bytes: batch.bytes, dates: [[batch.lastIndex, Math.min(Date.now(), tail.firstDate)]] }];
+  }
+
+  /** Undefined if the entry is compacted, or not applied. */
+  async idOf(index: number): Promise<EntryId | undefined> {
+    const [run] = await this.read(index, 1);
+    if (run?.first === index) return idIn(EntryBatch.decode(index, run.bytes), index);
+    const snapshot = this.#snapshot;
+    return index > 0 && snapshot.index === index ? snapshot : undefined;
+  }
+
+  get #snapshot(): EntryId {
+    const { index, term, time } = this.#group.consensusState.snapshot;
+    return { index, term, time };
+  }
+
+  async compare(archive: Archive, parts: Parts, signal: AbortSignal): Promise<Comparison> {
+    const tree = new LogTree(parts);
+    const [matched, damaged] = [[] as (Backup | Segment)[], [] as Segment[]];
+    const different = { differs: true, matched, damaged };
+    for await (const [segment, stored, link] of readSegments(archive, parts.segments, signal)) {
+      if (stored instanceof CorruptionError) damaged.push(segment);
+      if (stored instanceof Error) continue;
+      tree.addSegment(segment, stored, link);
+      const isOwn = await this.#has(idIn((stored.at(-1) as DatedBatch).batch, segment.index));
+      if (isOwn === false || (link !== undefined && (await this.#has(link)) === false)) return different;
+      if (await this.#entriesDiffer(segment, stored)) return different;
+      if (isOwn === true) matched.push(segment);
+    }
+    for (const backup of parts.backups) {
+      const id = await readBackupId(archive, backup, signal);
+      if (id === undefined) continue;
+      tree.addBackup(backup, id);
+      const isOwn = await this.#has(id);
+      if (isOwn === false) return different;
+      if (isOwn === true) matched.push(backup);
+    }
+    return { differs: tree.hasFork, matched, damaged };
+  }
+
+  /** Whether an entry is of this log. Undefined if that is not known. */
+  async #has(id: EntryId): Promise<boolean | undefined> {
+    const own = await this.idOf(id.index);
+    if (own !== undefined) return isSameEntry(own, id);
+    const snapshot = this.#snapshot;
+    return id.index < snapshot.index && !mayPrecede(id, snapshot) ? false : undefined;
+  }
+
+  async #entriesDiffer({ first, index }: Segment, stored: readonly DatedBatch[]): Promise<boolean> {
+    const inLog = this.#group.isLeader ? this.#group.log.baseIndex + 1 : Infinity;
+    const from = Math.max(first, Math.min(this.tail.firstIndex, inLog));
+    for (const run of from > index ? [] : await this.read(from)) {
+      const range = [run.first, Math.min(index, lastIndexOf(run))] as const;
+      if (range[0] > range[1]) break;
+      const own = EntryBatch.decode(run.first, run.bytes).slice(...range);
+      const archived = Buffer.concat(entriesIn(stored, ...range).map(({ bytes }) => bytes));
+      if (!archived.equals(own.bytes)) return true;
+    }
+    return false;
+  }
+}
