@@ -22,6 +22,10 @@ const { values } = parseArgs({
     log: text,
     plot: text,
     hosts: text,
+    cloned: text,
+    idle: text,
+    compacted: text,
+    end: text,
   },
 });
 const { seeds: ranges, trace, twice, list, ...choices } = values;

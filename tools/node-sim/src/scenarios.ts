@@ -3,6 +3,7 @@ import { simulateBootstrap } from './bootstrap/simulate.js';
 import { simulateChanges } from './changes/simulate.js';
 import { simulateChores } from './changes/chores.js';
 import { simulateUnapplied } from './changes/unapplied.js';
+import { simulateClones } from './clones/simulate.js';
 import { simulateGroups } from './groups/simulate.js';
 import { simulateLocks } from './locks/simulate.js';
 import { simulateMoves } from './moves/simulate.js';
@@ -33,4 +34,5 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   silence: { share: 0, run: simulateSilence },
   upgrade: { share: 0, run: simulateUpgrade },
   reshard: { share: 0, run: simulateReshard },
+  clones: { share: 0, run: simulateClones },
 };

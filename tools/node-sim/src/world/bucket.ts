@@ -22,6 +22,8 @@ export class Bucket {
   fault: (typeof BUCKET_FAULTS)[number] | undefined;
   /** Whether a fault has failed a request, or a cluster was lost before it could record its history. */
   mayLackRecords = false;
+  /** A cluster and its clone both count as the owner of this history. */
+  clonedHistory: string | undefined;
   deletes = 0;
   backups = 0;
   readonly random: SimRandom;
@@ -109,7 +111,10 @@ export class BucketArchive implements Archive {
   delete(name: string, signal?: AbortSignal): Promise<void> {
     const { objects } = this.#bucket;
     return this.#request('delete', name, signal, () => {
-      if ((objects.get(name)?.owner ?? this.#owner) !== this.#owner)
+      if (
+        (objects.get(name)?.owner ?? this.#owner) !== this.#owner &&
+        name.split('/')[1] !== this.#bucket.clonedHistory
+      )
         this.#process.kernel.violate('foreign delete', `${this.#owner} deletes ${name} of another cluster`);
       if (objects.delete(name)) this.#bucket.deletes++;
     });

@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { MemorySnapshotBucket, QUICK_DISK, QUICK_SNAPSHOTS, SimDisk, type SimNetwork } from '@lolraft/raft-testkit';
 import { SimSnapshotStorage } from '@lolraft/raft-testkit/internal';
@@ -42,6 +42,13 @@ export class Machine {
     this.process?.kill();
     this.stores = this.#emptyStores();
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  /** Makes this new machine a clone of what another has synced. */
+  copyFrom({ stores, folder }: Machine): void {
+    this.stores.disk.copyFrom(stores.disk);
+    for (const [tag, bytes] of stores.bucket.whole) this.stores.bucket.whole.set(tag, bytes);
+    cpSync(folder, this.folder, { recursive: true });
   }
 
   #emptyStores(): Machine['stores'] {

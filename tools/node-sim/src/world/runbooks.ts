@@ -128,7 +128,11 @@ function flagsOf({ cluster, at, before, acceptDifferences, migrate }: RestorePoi
 }
 
 /** Returns the refusal, if any. */
-async function tryRestore(cluster: Cluster, method: RestoreMethod, point: RestorePoint): Promise<string | undefined> {
+export async function tryRestore(
+  cluster: Cluster,
+  method: RestoreMethod,
+  point: RestorePoint,
+): Promise<string | undefined> {
   const { world, settings } = cluster;
   const started = Promise.all(cluster.ids.map((id) => cluster.start(id))).then(
     () => undefined,
