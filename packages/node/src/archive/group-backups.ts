@@ -302,6 +302,6 @@ export class GroupBackups {
     if (now - this.#foreignAt < this.#deps.schedule.every)
       return 'gets backups of these groups from a copy of this cluster too: stop it, or give it another archive';
     if (failing.length === 0) return undefined;
-    return `gets no backup of ${groupsText(failing)}, and keeps the last: read the log, or end a lost one by deleteGroup`;
+    return `gets no backup of ${groupsText(failing)}: read the log. If a group is lost, call deleteGroup`;
   }
 }
