@@ -38,6 +38,17 @@ describe('the rules of an archive', () => {
     return { archive, history, signal, report, schedule, group: {} as RaftGroup };
   }
 
+  it('leaves a history of shards if another leader continues the backups of its term', async () => {
+    const deps = await withBackups(0);
+    const numbered = (index: number) => newBackup({ history: 'h', index, date: index, size: 0, version: 'shards' });
+    const onDivergence = (): void => stop.abort();
+    const { check } = new ForeignCheck(deps, { ownLog: undefined, barrier: () => Promise.resolve(), onDivergence });
+    expect(await check({ backups: [numbered(1)], segments: [] })).to.equal(true);
+    // The previous leader may end its backup late.
+    expect(await check({ backups: [2, 1].map(numbered), segments: [] })).to.equal(false);
+    await rejects(check({ backups: [3, 2, 1].map(numbered), segments: [] }), { name: 'AbortError' });
+  });
+
   const failingSource = (keptAt: number): BackupSource => ({
     save: () => {
       throw NO_SPACE;

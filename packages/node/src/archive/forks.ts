@@ -44,8 +44,9 @@ export function parseBranch(cluster: string | undefined): BranchName | undefined
 const tagOf = ({ term, time, checksum }: EntryId): string =>
   crc32([term, time, checksum].join()).toString(16).padStart(8, '0');
 
-/** Of the result of `segmentsAfter`: the newest that share an entry with another, up to `MAX_OVERLAP_BYTES`. */
-export function overlapping(segments: readonly Segment[]): Segment[] {
+/** The newest segments that share an entry with another, up to `MAX_OVERLAP_BYTES`. */
+export function overlapping(listed: readonly Segment[]): Segment[] {
+  const segments = inLogOrder(listed);
   let [end, bytes] = [0, 0];
   const all = segments.filter(({ first, index }, position) => {
     const overlaps = first <= end || (segments[position + 1]?.first ?? Infinity) <= index;

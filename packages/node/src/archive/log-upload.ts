@@ -57,8 +57,8 @@ export class LogUpload {
   }
 
   /**
-   * An upload outside a term: at a shutdown, or see `LogLag`. Followers run it too, because all members may be stopping.
-   * A node that lacks the next entry stores nothing, since the next leader may have it.
+   * An upload outside a term: at a shutdown, or see `LogLag`. Followers run it too, because all members may be
+   * stopping. A node that lacks the next entry stores nothing, since the next leader may have it.
    * @param knownEnd `end` of the present term, at a leader.
    * @returns false if the history is empty or has another log, or if a leader cannot continue it.
    */

@@ -137,6 +137,18 @@ export async function lastSegments(
   return (await listSegments(archive, history, { limit, order: newestFirst }, signal)).reverse();
 }
 
+/** At most `limit` of the newest segments that end with a backup or before it. */
+export async function segmentsUpTo(
+  archive: Archive,
+  backup: Backup,
+  limit: number,
+  signal?: AbortSignal,
+): Promise<Segment[]> {
+  const isLater = ({ index }: Segment): boolean => index > backup.index;
+  const order = (a: Segment, b: Segment): number => Number(isLater(a)) - Number(isLater(b)) || newestFirst(a, b);
+  return (await listSegments(archive, backup.history, { limit, order }, signal)).filter((each) => !isLater(each));
+}
+
 /** The newest entry of a history, from its newest backup and its last segment. */
 export function endOf<B extends Backup | undefined>(backup: B, segment: Segment | undefined): B | Segment {
   return segment !== undefined && segment.index > (backup?.index ?? -1) ? segment : backup;

@@ -14,13 +14,14 @@ import { limitsOf, type RestoreTarget } from './options.js';
 import { isWithin } from './choose-history.js';
 import { findHistory } from './find-history.js';
 import { forkText, hasFork, overlapping, parseBranch, readBranch, readFork } from './forks.js';
-import { endsText, hasData, historyText } from './histories.js';
+import { endsText, hasData, type History, historyText } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import { readLog } from './log-reader.js';
 import {
   type Backup,
   endOf,
   MAX_SKEW,
+  segmentsUpTo,
   type Parts,
   type Point,
   pointText,
@@ -30,6 +31,9 @@ import {
   unbroken,
 } from './parts.js';
 import { DatedBatch, isDamage } from './segment.js';
+
+/** Segments before its backup among which a restore looks for overlaps. */
+const EARLIER_SEGMENTS = 10_000;
 
 export interface SearchOptions {
   /** The cluster that is being created, if it is known. */
@@ -72,12 +76,13 @@ export async function findRestorePoint(
   const { id, record } = history;
   const hasShards = history.backups[0]?.version === SHARDS;
   const isBranch = branch?.history === id && !hasShards;
-  const listed = { backups: history.backups, segments: await segmentsAfter(archive, id, 0, signal) };
-  const parts = isBranch ? await readBranch(archive, listed, branch, signal) : listed;
-  const { backups } = parts;
-  const end = isBranch
-    ? endOf(backups[0] as Backup, unbroken(parts.segments, (backups[0] as Backup).index).at(-1))
-    : history.end;
+  const branchParts = isBranch
+    ? await readBranch(archive, await allParts(archive, history, signal), branch, signal)
+    : undefined;
+  const { backups } = branchParts ?? history;
+  const newest = backups[0] as Backup;
+  const end =
+    branchParts === undefined ? history.end : endOf(newest, unbroken(branchParts.segments, newest.index).at(-1));
   if (!backups.some((each) => isWithin(each, limits)))
     throw new InvalidArgumentError(`${archive.location} begins later, at ${pointText(backups.at(-1) as Backup)}`);
   if (label?.name !== undefined && record?.name !== undefined && !isSameCluster(record, label))
@@ -102,10 +107,11 @@ export async function findRestorePoint(
     backups.filter((each) => isWithin(each, limits)),
     options,
   );
-  const segments = parts.segments.filter(({ index }) => target.at !== undefined || index > backup.index);
+  const segments =
+    branchParts?.segments ?? (await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal));
   let scanned = await scan(archive, segments, backup, limits, options);
   if (!hasShards && !isBranch) {
-    const index = await lastCertainIndex(archive, parts, backup, scanned.point, limits, options);
+    const index = await lastCertainIndex(archive, { backups, segments }, backup, scanned.point, limits, options);
     if (index < scanned.point.index) scanned = await scan(archive, segments, backup, { ...limits, index }, options);
   }
   const { point, configuration, isReached, damage, later = [] } = scanned;
@@ -133,8 +139,17 @@ export async function findRestorePoint(
   return { description: `${what} of the cluster ${historyText(history)}`, history: id, voters, size, read };
 }
 
+async function allParts(
+  archive: Archive,
+  { id, backups }: Pick<History, 'id' | 'backups'>,
+  signal?: AbortSignal,
+): Promise<Parts> {
+  return { backups, segments: await segmentsAfter(archive, id, 0, signal) };
+}
+
 /**
  * The index up to which the history has only one log, as far as that concerns the point.
+ * @param parts all backups, and at least the segments after `backup`.
  * @param reached where a scan has ended, which follows any of the logs.
  * @throws {InvalidArgumentError} if the point lies behind a fork.
  */
@@ -150,18 +165,23 @@ async function lastCertainIndex(
   const all = [...parts.backups, ...parts.segments];
   const last = all.reduce((max, { index, date }) => (date <= limits.date ? Math.max(max, index) : max), reached.index);
   const to = Math.min(limits.index, last + 1);
-  const earlier = overlapping(parts.segments).filter(({ index }) => index < backup.index);
+  const later = parts.segments.filter(({ first, index }) => index > backup.index && first <= to);
+  const before = await segmentsUpTo(archive, backup, EARLIER_SEGMENTS, signal);
+  const overlaps = new Set(overlapping([...before, ...later.filter(({ first }) => first <= backup.index)]));
+  const earlier = before.filter((segment) => segment.index === backup.index || overlaps.has(segment));
   const near = {
     backups: parts.backups.filter(({ index }) => index >= backup.index && index <= to),
-    segments: [...earlier, ...parts.segments.filter(({ first, index }) => index >= backup.index && first <= to)],
+    segments: [...earlier, ...later],
   };
   onProgress('comparing the parts of the log');
-  const fork = (await hasFork(archive, near, signal)) ? await readFork(archive, parts, signal) : undefined;
+  if (!(await hasFork(archive, near, signal))) return Infinity;
+  const { backups, segments } = await allParts(archive, { id: backup.history, backups: parts.backups }, signal);
+  const fork = await readFork(archive, { backups, segments }, signal);
   if (fork === undefined || limits.index < fork.index) return Infinity;
   // A date may lie before the fork, within the segments that have it.
   const start = { ...backup, index: fork.index - 1, date: -1 };
-  let isBehind = all.some(({ index, date }) => index >= fork.index && date <= limits.date);
-  for (const segment of parts.segments.filter(({ first, index }) => first <= fork.index && fork.index <= index))
+  let isBehind = [...backups, ...segments].some(({ index, date }) => index >= fork.index && date <= limits.date);
+  for (const segment of segments.filter(({ first, index }) => first <= fork.index && fork.index <= index))
     isBehind ||= (await scan(archive, [segment], start, limits, options)).point.date !== start.date;
   if (!isBehind) return start.index;
   throw new InvalidArgumentError(`the history ${backup.history} in ${archive.location} ${forkText(fork)}`);

@@ -9,14 +9,13 @@ import { chooseService } from '../services/choose.js';
 import type { Contents, Service } from '../services/service.js';
 import { ARCHIVE_URL } from '../world/bucket.js';
 import { Cluster, type RestorePoint } from '../world/cluster.js';
-import { insist, raftctl } from '../world/raftctl.js';
+import { execute, insist, raftctl } from '../world/raftctl.js';
 import { create, isArchived, tryRestore } from '../world/runbooks.js';
 import { attempt, DAY, Violation, type World, WorldProcess } from '../world/world.js';
 import { Side } from './side.js';
 
-/** Milliseconds. A leader checks its history once in 30 of these. */
-const LOG_INTERVAL = 500;
-const SETTLE_TIME = 100 * LOG_INTERVAL;
+/** Milliseconds. A leader checks its history once a minute, and two may part at their second check. */
+const SETTLE_TIME = 130_000;
 
 interface Verified {
   readonly id: string;
@@ -29,7 +28,7 @@ export async function simulateClones(world: World): Promise<void> {
   const idle = world.choose('idle', ['none', 'none', 'original', 'clone']);
   const isCompacted = world.choose('compacted', ['no', 'no', 'yes']) === 'yes' && cloned !== 'member';
   const isLost = world.choose('end', ['lost', 'settled']) === 'lost';
-  const backup = { every: world.random.pick([8_000, DAY]), keep: 2, logInterval: LOG_INTERVAL };
+  const backup = { every: world.random.pick([8_000, DAY]), keep: 2 };
   const settings = { name: 'shop', size: cloned === 'node' ? 1 : 3, bootstrap: 'manual', backup } as const;
   const ids: number[] = [];
   const original = new Side(new Cluster(world, settings, service.launch), service, ids);
@@ -114,12 +113,13 @@ async function settle(world: World, sides: readonly Side[], work: () => Promise<
 
 /** Restores without a choice, and then with each. Returns the states. */
 async function restoreAll(world: World, service: Service, ids: number[], sides: readonly Side[]): Promise<Contents[]> {
-  const { output } = await raftctl<{ clusters: Verified[] }>(
-    { world, endpoints: [] },
-    'archive',
-    'verify',
-    ARCHIVE_URL,
-  );
+  const offline = { world, endpoints: [] };
+  const { ok, output } = await raftctl<{ clusters: Verified[] }>(offline, 'archive', 'verify', ARCHIVE_URL);
+  for (const { name } of output?.clusters.flatMap(({ fork }) => fork?.branches ?? []) ?? []) {
+    if (ok) throw new Violation('hidden fork: archive verify has passed');
+    const { code, notes } = await execute(offline, ['archive', 'log', ARCHIVE_URL, '--cluster', name]);
+    if (code !== 0) throw new Violation(`no log: of ${name}: ${notes}`);
+  }
   const points = (output?.clusters ?? []).flatMap(({ id, fork }): RestorePoint[] => {
     if (fork === undefined) return [{ cluster: id }];
     world.count('fork');
