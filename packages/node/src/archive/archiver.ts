@@ -228,7 +228,7 @@ export class Archiver {
     lag.noteApplied(group.status().appliedIndex, group.isLeader && !check.isLoading);
     if (end !== undefined) return lag.noteStored(end);
     const store = async (): Promise<number> => {
-      const history = await check.lookUpHistory();
+      const history = check.history ?? (await check.lookUpHistory());
       if (history === undefined) return 0;
       const upload = new LogUpload({ ...this.#depsOf(group, stop), history }, this.#tail);
       await upload.flush(undefined);
