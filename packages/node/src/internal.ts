@@ -53,3 +53,14 @@ export { listenAddress, localUrl } from './http/address.js';
 export { refuseAppCall } from './http/app-call.js';
 export { probeHealth, type HealthProbeTls } from './health/probe.js';
 export { isPassed } from './health/check.js';
+export { findClusterPoint } from './archive/group-restore.js';
+export { listGroups as listArchivedGroups } from './archive/group-parts.js';
+export { GroupCensus, isRestoreComplete } from './backup/group-census.js';
+export { saveGroups } from './backup/save-groups.js';
+export {
+  hasAllGroups,
+  ONLY_MAIN,
+  type RestoreRecord,
+  type RestoreState,
+  StagedGroups,
+} from './backup/staged-groups.js';

@@ -192,6 +192,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lolraft': [
     { project: 'packages/lolraft', only: /^declared\/restored-database\b/, sources: /\/restored-database/ },
     { project: 'packages/lolraft', only: /^groups\/security\b/, sources: /\/open-groups/ },
+    { project: 'packages/lolraft', only: /^groups\/restore\b/, sources: /\/groups\/(creator|restore)/ },
     { project: 'packages/lolraft', only: /^groups\/(lost-disks|used-names)\b/, sources: /\/groups\// },
     { project: 'packages/lolraft', only: /^groups\/cluster\b/, sources: /\/groups\// },
     { project: 'packages/lolraft', only: /^raft-app\b/, sources: /\/(raft-app\/|network)/ },

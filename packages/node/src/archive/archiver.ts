@@ -30,6 +30,7 @@ import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
 import type { BackupSource } from './backups.js';
 import { type ArchiveDeps, ArchiveProblem } from './deps.js';
+import { GroupBackups } from './group-backups.js';
 import { POLL_INTERVAL, startLeaderWork } from './leader-work.js';
 import { LogLag } from './log-lag.js';
 import { LogTail } from './log-tail.js';
@@ -78,6 +79,7 @@ interface MemberWork extends Work {
 interface TermWork extends Work {
   readonly history: string;
   readonly upload: LogUpload | undefined;
+  readonly groups: GroupBackups | undefined;
   readonly startedAt: number;
 }
 
@@ -118,7 +120,10 @@ export class Archiver {
         this.#replayStart.onApplied(batch);
       });
     }
-    host.backupStatus = () => this.report.status();
+    host.backupStatus = () => {
+      const groupsAge = this.#term?.groups?.age;
+      return { ...this.report.status(), ...(groupsAge !== undefined && { groupsAge }) };
+    };
     this.#timer = setInterval(() => this.#update(host, origin), POLL_INTERVAL).unref();
   }
 
@@ -267,7 +272,9 @@ export class Archiver {
     const deps = { ...this.#depsOf(group, stop), history };
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
     const replayStart = this.#replayStart;
-    const source = sourceOf(group, app);
+    const groups = app.otherGroups && new GroupBackups(deps, app.otherGroups, log);
+    void groups?.run(() => upload?.end !== undefined);
+    const source = sourceOf(group, app, groups);
     const restartCheck = upload && new RestartCheck(deps, upload, replayStart);
     const mayNeedOtherCode: BackupSource['mayNeedOtherCode'] = (backup) =>
       restartCheck?.mayNeedOtherCode(backup, source.replayBuild?.()) ??
@@ -290,11 +297,15 @@ export class Archiver {
         check.leave(history);
       },
     });
-    return { key, history, stop, upload, startedAt: performance.now() };
+    return { key, history, stop, upload, groups, startedAt: performance.now() };
   }
 }
 
-function sourceOf(group: RaftGroup, app: AppParts): Pick<BackupSource, 'save' | 'version' | 'replayBuild'> {
+function sourceOf(
+  group: RaftGroup,
+  app: AppParts,
+  groups: GroupBackups | undefined,
+): Pick<BackupSource, 'save' | 'version' | 'replayBuild'> {
   const { saveShards } = app;
   if (saveShards !== undefined) return { save: saveShards, version: () => SHARDS };
   const { comparison } = app.group(group.id).app;
@@ -302,6 +313,7 @@ function sourceOf(group: RaftGroup, app: AppParts): Pick<BackupSource, 'save' | 
     version: () => String(comparison?.version?.() ?? 0),
     replayBuild: () => comparison?.replayBuild?.(),
     async *save(signal) {
+      await groups?.untilFirstRound();
       await group.takeSnapshot();
       yield* group.readSnapshot(signal);
     },

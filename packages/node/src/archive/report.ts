@@ -13,6 +13,7 @@ const GRACE = {
   backup: 0,
   fork: 0,
   gap: 0,
+  groups: 0,
   members: 10_000,
   listing: 5_000,
   pruning: 0,

@@ -50,6 +50,8 @@ export interface RestorePoint {
   /** Such as `entry 7 of DATE of the cluster ID`. */
   readonly description: string;
   readonly history: string;
+  /** That of its last entry, in milliseconds since 1970. */
+  readonly date: number;
   /** The nodes that voted at that point. With shards, those of the first shard. */
   readonly voters: readonly string[];
   /** The approximate bytes of `read`. */
@@ -136,7 +138,14 @@ export async function findRestorePoint(
   const size = needed.reduce((sum, segment) => sum + segment.size, backup.size);
   const what = hasShards ? `the backup that began at ${new Date(point.date).toISOString()}` : pointText(point);
   const voters = configuration.voters.map((voter) => hostOfReplica(voter.id));
-  return { description: `${what} of the cluster ${historyText(history)}`, history: id, voters, size, read };
+  return {
+    description: `${what} of the cluster ${historyText(history)}`,
+    history: id,
+    date: point.date,
+    voters,
+    size,
+    read,
+  };
 }
 
 async function allParts(

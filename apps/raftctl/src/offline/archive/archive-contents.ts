@@ -25,6 +25,7 @@ import type { Archive } from '@lolraft/raft-core';
 import { printable } from '@lolraft/raft-core/internal';
 import { dateText } from '../../app-entries.js';
 import type { Call } from '../../command.js';
+import { type GroupBackupList, groupBackupLines, listGroupBackups, verifyGroupBackups } from './archive-groups.js';
 
 /** Milliseconds for which the log may end before a new backup, because it is uploaded at intervals. */
 const UPLOAD_GRACE = 60_000;
@@ -35,11 +36,12 @@ type ArchiveCall = Call<{ readonly cluster?: string }>;
 
 interface Listing extends History {
   readonly segments: readonly Segment[];
+  readonly groups: readonly GroupBackupList[];
   /** Only a verification finds it. */
   readonly fork?: Fork | undefined;
 }
 
-/** By the name of each part that was read: what is wrong with it, if anything. */
+/** By the name of each part that was read, and by the id of a history for its groups: what is wrong with it, if anything. */
 type Problems = Map<string, string | undefined>;
 
 export async function archiveLs(call: ArchiveCall, location: string): Promise<number> {
@@ -67,6 +69,8 @@ export async function archiveVerify(call: ArchiveCall, location: string): Promis
     listings = current.map((each) => upToFormerEnd(each, listings));
   }
   listings = listings.map((listing) => ({ ...listing, fork: forks.get(listing.id) }));
+  for (const { id } of listings)
+    problems.set(id, (await verifyGroupBackups(terminal, opened.archive, id)).join('; ') || undefined);
   if (show(call, listings, problems)) return EXIT.ok;
   const what = listings.some(({ fork }) => fork !== undefined) ? 'different logs in one history' : 'damage or a gap';
   if (!call.json) terminal.note(`raftctl: ${opened.archive.location} has ${what}`);
@@ -83,7 +87,11 @@ function upToFormerEnd(current: Listing, former: readonly Listing[]): Listing {
 async function list(archive: Archive, cluster: string | undefined): Promise<Listing[]> {
   const listings: Listing[] = [];
   for (const history of await listHistories(archive, cluster))
-    listings.push({ ...history, segments: await segmentsAfter(archive, history.id, 0) });
+    listings.push({
+      ...history,
+      segments: await segmentsAfter(archive, history.id, 0),
+      groups: await listGroupBackups(archive, history.id),
+    });
   return listings;
 }
 
@@ -126,7 +134,10 @@ function show(call: Call, listings: readonly Listing[], problems?: Problems): bo
   return ok;
 }
 
-function summaryOf({ id, record, isEnd, backups, segments, end, fork }: Listing, problems: Problems | undefined) {
+function summaryOf(
+  { id, record, isEnd, backups, segments, groups, end, fork }: Listing,
+  problems: Problems | undefined,
+) {
   const isIntact = ({ name }: Backup | Segment): boolean => problems?.get(name) === undefined;
   const shards = backups[0]?.version === SHARDS;
   const periods = shards ? [] : periodsOf(backups.filter(isIntact), segments.filter(isIntact));
@@ -162,7 +173,8 @@ function summaryOf({ id, record, isEnd, backups, segments, end, fork }: Listing,
         ...(!shards && { index, bytes: size || undefined }),
       }))
       .reverse(),
-    damaged: problems && [...backups, ...segments].flatMap(({ name }) => problems.get(name) ?? []),
+    groups: groups.length === 0 ? undefined : groups,
+    damaged: problems && [...backups, ...segments, { name: id }].flatMap(({ name }) => problems.get(name) ?? []),
   };
 }
 
@@ -176,12 +188,21 @@ function headingOf(history: History): string {
   ].join('\n');
 }
 
-function summaryText({ shards, periods, gaps, fork, backups, damaged = [] }: ReturnType<typeof summaryOf>): string {
+function summaryText({
+  shards,
+  periods,
+  gaps,
+  fork,
+  backups,
+  groups = [],
+  damaged = [],
+}: ReturnType<typeof summaryOf>): string {
   const backupRows = backups.map(({ date, index, bytes }) => (shards ? [date] : [date, `${index}`, `${bytes ?? '-'}`]));
   return [
     ...periods.map(({ from, to }) => `can restore entry ${from.index} of ${from.date} to ${to.index} of ${to.date}`),
     ...gaps.map(({ from, to }) => `gap: the entries ${from} to ${to} cannot be restored`),
     ...(fork === undefined ? [] : [`fork: ${fork.text}`]),
+    ...groupBackupLines(groups),
     ...damaged.map(printable),
     backups.length === 0
       ? 'no backup is intact'
