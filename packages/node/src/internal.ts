@@ -1,7 +1,7 @@
 // What `start` and the `serve` commands share. Not a public API: any release may change it.
 export { isSqliteFile, openBackup, verifyBackup, verifyBackupBytes } from './backup/restore-source.js';
 export { type TaskChoice, withTaskChoice, withTasks } from './backup/with-tasks.js';
-export { renumber } from './backup/renumber.js';
+export { aboveEarlierRestores, renumber } from './backup/renumber.js';
 export { RESERVED_NAMES_FOLDER } from './recovery/reserved-names.js';
 export { RESTORE_FOLDER } from './backup/restore-files.js';
 export { bucketOf, checkArchive, isArchive, openArchive, type OpenBucket } from './archive/location.js';

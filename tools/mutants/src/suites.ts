@@ -108,7 +108,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'tools/integration', only: /^erasure\.system/, sources: /\/erasure/ },
     { project: 'packages/app', only: /^changes\b/, sources: /\/evaluation/ },
     { project: 'tools/node-sim', only: /^bootstrap\b/, sources: /\/bootstrap\/(init|sent-backup)/ },
-    { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup)/ },
+    { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup|init\.)/ },
     ...CORE,
   ],
   'packages/raft-client': [

@@ -51,12 +51,14 @@ export interface RestoreTarget {
 }
 
 export interface RestoreOptions extends RestoreTarget {
-  /** As `backup.to`. */
+  /** As `backup.to`. With `tasks`: a plain SQLite file. */
   readonly from: string | Archive;
   /** Goes on if this code gives other results than the cluster had, and logs those entries. Default: false. */
   readonly acceptDifferences?: boolean | undefined;
   /** With `at` or `before`: lets the app's code migrate the restored state. Default: false. */
   readonly migrate?: boolean | undefined;
+  /** For a file of `raftctl app export`: what becomes of its timers and effects. Required if it has any. */
+  readonly tasks?: 'keep' | 'drop' | undefined;
 }
 
 /** Times are in milliseconds. */
@@ -127,6 +129,7 @@ const RESTORE_RULES: OptionRules<RestoreOptions> = {
   cluster: rule('a name or an id', (value) => typeof value === 'string'),
   acceptDifferences: aBoolean,
   migrate: aBoolean,
+  tasks: rule("'keep' or 'drop'", (value) => value === 'keep' || value === 'drop'),
 };
 
 /** Checks what to restore, without reading it. @throws {InvalidArgumentError} */

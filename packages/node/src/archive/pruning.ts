@@ -1,6 +1,7 @@
 import { invariant } from '@lolraft/raft-core/internal';
 import type { ArchiveDeps } from './deps.js';
 import { deleteAll, type MergeOptions, mergeSegments } from './merge.js';
+import { abortOldUploads } from './old-uploads.js';
 import { type Backup, lastSegments, listBackups, listSegments, type Parts, type Segment, SHARDS } from './parts.js';
 import { prunePositions } from './positions.js';
 import { retainedBackups } from './retention.js';
@@ -55,6 +56,7 @@ export class Pruning {
       // The next window has the last hour again, because it was not complete in this one.
       this.#mergedUpTo = after = (segments.at(-WINDOW / 4) as Segment).index;
     }
+    if (mayDelete && verified.name !== this.#verified) await abortOldUploads(this.#options, verified);
     this.#verified = verified.name;
     return true;
   }
