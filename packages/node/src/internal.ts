@@ -1,7 +1,7 @@
 // What `start` and the `serve` commands share. Not a public API: any release may change it.
 export { isSqliteFile, openBackup, verifyBackup, verifyBackupBytes } from './backup/restore-source.js';
 export { type TaskChoice, withTaskChoice, withTasks } from './backup/with-tasks.js';
-export { renumber } from './backup/renumber.js';
+export { aboveEarlierRestores, renumber } from './backup/renumber.js';
 export { RESERVED_NAMES_FOLDER } from './recovery/reserved-names.js';
 export { RESTORE_FOLDER } from './backup/restore-files.js';
 export { bucketOf, checkArchive, isArchive, openArchive, type OpenBucket } from './archive/location.js';
@@ -23,6 +23,8 @@ export type { SearchArchives } from './backup/restore-files.js';
 export { findRestorePoint } from './archive/restore-point.js';
 export { listHistories } from './archive/find-history.js';
 export { type History, historyText } from './archive/histories.js';
+export { type Fork, forkText, hasFork, overlapping, parseBranch, readBranch, readFork } from './archive/forks.js';
+export { LogTree } from './archive/log-tree.js';
 export { readLog } from './archive/log-reader.js';
 export { writeOrigin } from './archive/origin.js';
 export { storesOf } from './archive/own-history.js';
@@ -51,3 +53,14 @@ export { listenAddress, localUrl } from './http/address.js';
 export { refuseAppCall } from './http/app-call.js';
 export { probeHealth, type HealthProbeTls } from './health/probe.js';
 export { isPassed } from './health/check.js';
+export { findClusterPoint } from './archive/group-restore.js';
+export { listGroups as listArchivedGroups } from './archive/group-parts.js';
+export { GroupCensus, isRestoreComplete } from './backup/group-census.js';
+export { saveGroups } from './backup/save-groups.js';
+export {
+  hasAllGroups,
+  ONLY_MAIN,
+  type RestoreRecord,
+  type RestoreState,
+  StagedGroups,
+} from './backup/staged-groups.js';

@@ -2,6 +2,14 @@
 export { areComparable, checkAt, decodeCheck, type Digest } from './node/comparison/check-entry.js';
 export { avalanche } from './node/comparison/hashes.js';
 export { ResultDigest } from './node/comparison/result-digest.js';
+export {
+  beginsGroupsBackup,
+  encodeGroupsBackup,
+  type GroupsContents,
+  type GroupsSection,
+  readGroupsBackup,
+  verifyAnyBackup,
+} from './node/snapshots/format/groups-backup.js';
 export { readSessionTable } from './node/snapshots/format/read-session-table.js';
 export { classifyBatch } from './node/group/classify-batch.js';
 export { bootstrapConfiguration, isBootstrapRecord, clusterIdOf } from './node/bootstrap/bootstrap.js';
@@ -30,7 +38,8 @@ export {
   type WaitReason,
 } from './node/bootstrap/start-plan.js';
 export { classifyStore, type StoreClass } from './node/bootstrap/store-class.js';
-export { restoreConflict } from './node/bootstrap/restore-conflict.js';
+export { beganWithSent, restoreConflict } from './node/bootstrap/restore-conflict.js';
+export { ALL_SHARDS, checkNotRevoked, revocationsOf } from './node/bootstrap/restored-revocations.js';
 export * from './internal/compare-clocks.js';
 export {
   type BackupStatus,
@@ -43,7 +52,7 @@ export {
 } from './model/service.js';
 export { Forwarder } from './node/calls/forwarder.js';
 export { failedChecks } from './node/calls/host-problems.js';
-export { eraOf, positionAt } from './model/era.js';
+export { eraOf, firstTermOfNextEra, positionAt } from './model/era.js';
 export { MAX_CLOCK_SKEW } from './model/removals.js';
 export type { FencedSurvivor, Inspected } from './consensus/recovery/forced-recovery.js';
 export { wasRestored, importSnapshot } from './node/bootstrap/restore.js';

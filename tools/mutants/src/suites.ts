@@ -108,7 +108,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'tools/integration', only: /^erasure\.system/, sources: /\/erasure/ },
     { project: 'packages/app', only: /^changes\b/, sources: /\/evaluation/ },
     { project: 'tools/node-sim', only: /^bootstrap\b/, sources: /\/bootstrap\/(init|sent-backup)/ },
-    { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup)/ },
+    { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup|init\.)/ },
     ...CORE,
   ],
   'packages/raft-client': [
@@ -192,6 +192,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lolraft': [
     { project: 'packages/lolraft', only: /^declared\/restored-database\b/, sources: /\/restored-database/ },
     { project: 'packages/lolraft', only: /^groups\/security\b/, sources: /\/open-groups/ },
+    { project: 'packages/lolraft', only: /^groups\/restore\b/, sources: /\/groups\/(creator|restore)/ },
     { project: 'packages/lolraft', only: /^groups\/(lost-disks|used-names)\b/, sources: /\/groups\// },
     { project: 'packages/lolraft', only: /^groups\/cluster\b/, sources: /\/groups\// },
     { project: 'packages/lolraft', only: /^raft-app\b/, sources: /\/(raft-app\/|network)/ },
@@ -203,10 +204,10 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/lolraft', only: /^raft-app\/restore\b/, sources: /\/renumber/ },
     {
       project: 'packages/node',
-      only: /^(archived-log|archive-rules|choose-history|retention|replay-start|restart-check)\b/,
+      only: /^(archived-log|archive-rules|log-tree|choose-history|retention|replay-start|restart-check)\b/,
       sources: /\/archive\//,
     },
-    { project: 'packages/lolraft', only: /^archive\/archiving\b/, sources: /\/archive\/(archiver|log-upload)/ },
+    { project: 'packages/lolraft', only: /^archive\/archiving\b/, sources: /\/archive\/(archiver|log-upload|own-log)/ },
     { project: 'packages/lolraft', only: /^archive\/histories\b/, sources: /\/archive\/(.*histor|bootstrap)/ },
     { project: 'packages/lolraft', only: /^archive\b/, sources: /\/archive\// },
     { project: 'packages/cli', only: /^backup\b/, sources: /\/run-node/ },

@@ -13,12 +13,16 @@ import { encodeBundle } from './bundle.js';
 import { limitsOf, type RestoreTarget } from './options.js';
 import { isWithin } from './choose-history.js';
 import { findHistory } from './find-history.js';
-import { endsText, hasData, historyText } from './histories.js';
+import { forkText, hasFork, overlapping, parseBranch, readBranch, readFork } from './forks.js';
+import { endsText, hasData, type History, historyText } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import { readLog } from './log-reader.js';
 import {
   type Backup,
+  endOf,
   MAX_SKEW,
+  segmentsUpTo,
+  type Parts,
   type Point,
   pointText,
   type Segment,
@@ -27,6 +31,9 @@ import {
   unbroken,
 } from './parts.js';
 import { DatedBatch, isDamage } from './segment.js';
+
+/** Segments before its backup among which a restore looks for overlaps. */
+const EARLIER_SEGMENTS = 10_000;
 
 export interface SearchOptions {
   /** The cluster that is being created, if it is known. */
@@ -43,6 +50,8 @@ export interface RestorePoint {
   /** Such as `entry 7 of DATE of the cluster ID`. */
   readonly description: string;
   readonly history: string;
+  /** That of its last entry, in milliseconds since 1970. */
+  readonly date: number;
   /** The nodes that voted at that point. With shards, those of the first shard. */
   readonly voters: readonly string[];
   /** The approximate bytes of `read`. */
@@ -53,7 +62,7 @@ export interface RestorePoint {
 
 /**
  * Finds the backup and the entries that lead to `target`, and verifies them.
- * @throws {InvalidArgumentError} if the archive does not have that point.
+ * @throws {InvalidArgumentError} if the archive does not have that point, or has it in several logs.
  * @throws {CorruptionError} with the last point that can be restored, if a part is damaged or missing.
  */
 export async function findRestorePoint(
@@ -63,12 +72,21 @@ export async function findRestorePoint(
 ): Promise<RestorePoint> {
   const { label, signal } = options;
   const limits = limitsOf(target);
-  const { history, newer } = await findHistory(archive, limits, { cluster: target.cluster, label }, signal);
-  const { id, end, record } = history;
-  if (!history.backups.some((each) => isWithin(each, limits)))
-    throw new InvalidArgumentError(
-      `${archive.location} begins later, at ${pointText(history.backups.at(-1) as Backup)}`,
-    );
+  const branch = parseBranch(target.cluster);
+  const cluster = branch?.history ?? target.cluster;
+  const { history, newer } = await findHistory(archive, limits, { cluster, label }, signal);
+  const { id, record } = history;
+  const hasShards = history.backups[0]?.version === SHARDS;
+  const isBranch = branch?.history === id && !hasShards;
+  const branchParts = isBranch
+    ? await readBranch(archive, await allParts(archive, history, signal), branch, signal)
+    : undefined;
+  const { backups } = branchParts ?? history;
+  const newest = backups[0] as Backup;
+  const end =
+    branchParts === undefined ? history.end : endOf(newest, unbroken(branchParts.segments, newest.index).at(-1));
+  if (!backups.some((each) => isWithin(each, limits)))
+    throw new InvalidArgumentError(`${archive.location} begins later, at ${pointText(backups.at(-1) as Backup)}`);
   if (label?.name !== undefined && record?.name !== undefined && !isSameCluster(record, label))
     options.warn(`"${label.name}" begins with the data of another cluster, ${historyText(history)}`);
   for (const child of history.children.filter((each) => !hasData(each)))
@@ -81,7 +99,6 @@ export async function findRestorePoint(
       `${historyText(history)} ends at ${pointText(end)}, and a related history is newer: ${endsText(newer)}. ` +
         'Its writes are restored only if you choose it',
     );
-  const hasShards = history.backups[0]?.version === SHARDS;
   if (hasShards && target.before !== undefined)
     throw new InvalidArgumentError('shards have no common log, so restore the latest backup, or one up to a date');
   if (limits.index > end.index && target.before !== undefined)
@@ -89,22 +106,22 @@ export async function findRestorePoint(
   if (limits.date > end.date && target.at !== undefined) options.warn(`the history ends earlier, at ${pointText(end)}`);
   const backup = await intactBackup(
     archive,
-    history.backups.filter((each) => isWithin(each, limits)),
+    backups.filter((each) => isWithin(each, limits)),
     options,
   );
-  const segments = await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal);
-  const {
-    point,
-    configuration,
-    isReached,
-    damage,
-    later = [],
-  } = await scan(archive, segments, backup, limits, options);
+  const segments =
+    branchParts?.segments ?? (await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal));
+  let scanned = await scan(archive, segments, backup, limits, options);
+  if (!hasShards && !isBranch) {
+    const index = await lastCertainIndex(archive, { backups, segments }, backup, scanned.point, limits, options);
+    if (index < scanned.point.index) scanned = await scan(archive, segments, backup, { ...limits, index }, options);
+  }
+  const { point, configuration, isReached, damage, later = [] } = scanned;
   // A backup's date is later than that of its last entry, so only shards compare it.
-  const dates = hasShards ? history.backups : [...segments, later].flat();
-  checkOrder(archive.location, dates, [...history.backups, ...segments], limits.date);
+  const dates = hasShards ? backups : [...segments, later].flat();
+  checkOrder(archive.location, dates, [...backups, ...segments], limits.date);
   if (!hasShards && !isReached && point.index < end.index) {
-    const next = history.backups.findLast(({ index }) => index > point.index && index > limits.index);
+    const next = backups.findLast(({ index }) => index > point.index && index > limits.index);
     throw new CorruptionError(
       `${archive.location} cannot restore that point, because ${damage ?? `entry ${point.index + 1} is missing`}. ` +
         `The last point before it is ${pointText(point)}: restore to before ${point.index + 1}` +
@@ -121,7 +138,62 @@ export async function findRestorePoint(
   const size = needed.reduce((sum, segment) => sum + segment.size, backup.size);
   const what = hasShards ? `the backup that began at ${new Date(point.date).toISOString()}` : pointText(point);
   const voters = configuration.voters.map((voter) => hostOfReplica(voter.id));
-  return { description: `${what} of the cluster ${historyText(history)}`, history: id, voters, size, read };
+  return {
+    description: `${what} of the cluster ${historyText(history)}`,
+    history: id,
+    date: point.date,
+    voters,
+    size,
+    read,
+  };
+}
+
+async function allParts(
+  archive: Archive,
+  { id, backups }: Pick<History, 'id' | 'backups'>,
+  signal?: AbortSignal,
+): Promise<Parts> {
+  return { backups, segments: await segmentsAfter(archive, id, 0, signal) };
+}
+
+/**
+ * The index up to which the history has only one log, as far as that concerns the point.
+ * @param parts all backups, and at least the segments after `backup`.
+ * @param reached where a scan has ended, which follows any of the logs.
+ * @throws {InvalidArgumentError} if the point lies behind a fork.
+ */
+async function lastCertainIndex(
+  archive: Archive,
+  parts: Parts,
+  backup: Backup & Configured,
+  reached: Point,
+  limits: Point,
+  options: SearchOptions,
+): Promise<number> {
+  const { onProgress, signal } = options;
+  const all = [...parts.backups, ...parts.segments];
+  const last = all.reduce((max, { index, date }) => (date <= limits.date ? Math.max(max, index) : max), reached.index);
+  const to = Math.min(limits.index, last + 1);
+  const later = parts.segments.filter(({ first, index }) => index > backup.index && first <= to);
+  const before = await segmentsUpTo(archive, backup, EARLIER_SEGMENTS, signal);
+  const overlaps = new Set(overlapping([...before, ...later.filter(({ first }) => first <= backup.index)]));
+  const earlier = before.filter((segment) => segment.index === backup.index || overlaps.has(segment));
+  const near = {
+    backups: parts.backups.filter(({ index }) => index >= backup.index && index <= to),
+    segments: [...earlier, ...later],
+  };
+  onProgress('comparing the parts of the log');
+  if (!(await hasFork(archive, near, signal))) return Infinity;
+  const { backups, segments } = await allParts(archive, { id: backup.history, backups: parts.backups }, signal);
+  const fork = await readFork(archive, { backups, segments }, signal);
+  if (fork === undefined || limits.index < fork.index) return Infinity;
+  // A date may lie before the fork, within the segments that have it.
+  const start = { ...backup, index: fork.index - 1, date: -1 };
+  let isBehind = [...backups, ...segments].some(({ index, date }) => index >= fork.index && date <= limits.date);
+  for (const segment of segments.filter(({ first, index }) => first <= fork.index && fork.index <= index))
+    isBehind ||= (await scan(archive, [segment], start, limits, options)).point.date !== start.date;
+  if (!isBehind) return start.index;
+  throw new InvalidArgumentError(`the history ${backup.history} in ${archive.location} ${forkText(fork)}`);
 }
 
 /** A wrong clock can put dates out of order. Then a date names two points, and the restore must not guess. */

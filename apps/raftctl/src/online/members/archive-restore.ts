@@ -1,9 +1,10 @@
 import { dateOfEntry } from '@lolraft/app/internal';
 import { openBucket } from '@lolraft/cli/backup/internal';
-import { findRestorePoint, isArchive, openArchive, requestFor, withRequest } from '@lolraft/node/internal';
+import { findClusterPoint, isArchive, openArchive, requestFor, withRequest } from '@lolraft/node/internal';
 import type { OnlineCall } from '../../command.js';
 import { ClusterInit, type InitResult } from './cluster-init.js';
 import { ClusterRestore } from './cluster-restore.js';
+import { earlierPoint } from './earlier-point.js';
 import { type PointFlags, targetOf } from '../../point-options.js';
 
 export interface TargetFlags extends PointFlags {
@@ -23,7 +24,7 @@ export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: stri
   using opened = await openArchive(from, openBucket);
   const init = new ClusterInit(call);
   const waiting = await Promise.all(call.endpoints.map((address) => init.waitingAt(address)));
-  const point = await findRestorePoint(opened.archive, target, {
+  const point = await findClusterPoint(opened.archive, target, {
     label: { name: waiting.find((node) => node !== undefined)?.name },
     dateOf: dateOfEntry,
     onProgress: (text) => terminal.progress(text),
@@ -31,5 +32,6 @@ export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: stri
   }).finally(() => terminal.progress(undefined));
   if (!call.json) terminal.note(`raftctl: restoring ${point.description}. The node logs its progress`);
   const read = (): AsyncIterable<Uint8Array> => withRequest(requestFor(point.history, target), point.read());
-  return await new ClusterRestore(call, { read, size: point.size }).run();
+  const earlier = earlierPoint(opened.archive, point.history, target);
+  return await new ClusterRestore(call, { read, size: point.size, earlier }).run();
 }

@@ -1,0 +1,307 @@
+/*
+ * The continuous backup of the groups other than `main`, by the leader of `main`. They have no log in the archive.
+ *
+ * 1. A group is marked as soon as it is noticed, and saved one `logInterval` later, which covers its first writes. It
+ *    is saved again on the schedule, and after a change of its voters.
+ * 2. A group that fails is reported, keeps its backups, and stops no other.
+ * 3. A backup is deleted only after a newer one was read back, or once the retention has passed since the group ended.
+ * 4. The history is marked as listed only when it names every group, and the cluster's own restore is complete.
+ */
+import type { RaftClient } from '@lolraft/raft-client';
+import { groupsText, saveGroup } from '@lolraft/raft-client/internal';
+import { type GroupId, systemClock } from '@lolraft/raft-core';
+import { backoff, errorMessage, Semaphore, waitAtMost } from '@lolraft/raft-core/internal';
+import { GroupCensus, isRestoreComplete } from '../backup/group-census.js';
+import { verifyBackupBytes } from '../backup/restore-source.js';
+import type { Log } from '../log/log.js';
+import { throttled } from './backups.js';
+import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
+import {
+  type ArchivedGroup,
+  type ArchivedGroups,
+  listedName,
+  listGroups,
+  markName,
+  newGroupBackup,
+} from './group-parts.js';
+import { retainedBackups, type ScheduledBackup } from './retention.js';
+import { isDamage } from './segment.js';
+
+/** Groups that are worked on at a time. */
+const CONCURRENCY = 4;
+/** Milliseconds between two looks at what is due. They send no request. */
+const POLL_INTERVAL = 250;
+/** Milliseconds for the snapshot of one group. */
+const SNAPSHOT_TIMEOUT = 600_000;
+/** Milliseconds for which a backup of `main` waits for the first attempt at each group. */
+const FIRST_ROUND_TIMEOUT = 300_000;
+/** The longest pause after a failure, in milliseconds. */
+const MAX_RETRY = 300_000;
+/** Milliseconds for which a group may fail before that is reported. Its leader may be changing. */
+const GRACE = 3_000;
+/** Milliseconds for which the previous leader may still write. */
+const HANDOVER = 30_000;
+/** Milliseconds by which a backup may be late although no request has failed. */
+const BACKUP_DELAY = 3 * 3_600_000;
+
+/** What a node knows of the groups of its cluster. */
+export interface GroupSource {
+  /** Undefined while the node starts. */
+  client(): RaftClient | undefined;
+  /** All used names, each with a text that changes with the state or the voters of this node's replica. */
+  names(): Promise<ReadonlyMap<GroupId, string>>;
+}
+
+interface Job {
+  /** See `GroupSource.names`. */
+  local: string;
+  /** The next attempt, by `performance.now`. Infinity if only the schedule can make the group due. */
+  dueAt: number;
+  /** Since when a backup is wanted ahead of the schedule, by `performance.now`. */
+  changedAt: number | undefined;
+  isStored: boolean;
+  isSaving?: boolean;
+  attempts: number;
+  /** Since when the attempts have failed, by `performance.now`. */
+  failure?: { readonly since: number } | undefined;
+}
+
+/** The work of one term. */
+export class GroupBackups {
+  readonly #deps: ArchiveDeps;
+  readonly #source: GroupSource;
+  readonly #log: Log;
+  readonly #jobs = new Map<GroupId, Job>();
+  readonly #examining = new Semaphore(CONCURRENCY);
+  readonly #saving = new Semaphore(CONCURRENCY);
+  /** For groups that have failed, because each may take a timeout. */
+  readonly #retrying = new Semaphore(CONCURRENCY);
+  readonly #firstRound = Promise.withResolvers<void>();
+  readonly #startedAt = performance.now();
+  #archived: ArchivedGroups = { groups: new Map() };
+  /** The backups of the last audit. */
+  #known = new Set<string>();
+  /** The backups that this node has begun, until an audit lists them. */
+  readonly #written = new Set<string>();
+  #auditedAt = 0;
+  #foreignAt = -Infinity;
+  #nextAuditAt = 0;
+  #nextListingAt = 0;
+  #hasRun = false;
+  #isRestored = false;
+
+  constructor(deps: ArchiveDeps, source: GroupSource, log: Log) {
+    this.#deps = deps;
+    this.#source = source;
+    this.#log = log;
+  }
+
+  /** Milliseconds since the oldest of the groups' newest backups. Undefined if no group has one. */
+  get age(): number | undefined {
+    const dates = [...this.#jobs].flatMap(([id, { isStored }]) => (isStored && this.#of(id).backups[0]?.date) || []);
+    return dates.length === 0 ? undefined : Math.max(0, Date.now() - dates.reduce((a, b) => Math.min(a, b)));
+  }
+
+  /** A history can be restored once it has a backup of `main`, so that one waits for the groups. */
+  untilFirstRound(): Promise<unknown> {
+    return waitAtMost(systemClock(), this.#firstRound.promise, FIRST_ROUND_TIMEOUT, this.#deps.signal);
+  }
+
+  /** Ends when the signal fires. @param isOwnHistory whether the history is known to have this cluster's log. */
+  async run(isOwnHistory: () => boolean): Promise<void> {
+    const { report, schedule, signal } = this.#deps;
+    for (let failures = 0; !signal.aborted; ) {
+      const client = isOwnHistory() ? this.#source.client() : undefined;
+      try {
+        if (client !== undefined) await this.#step(client);
+        failures = 0;
+        if (!signal.aborted) report.set('groups', this.#problem());
+      } catch (error) {
+        failures++;
+        if (!signal.aborted) report.set('groups', `gets no backup of the groups: ${errorMessage(error)}`);
+        this.#firstRound.resolve();
+      }
+      const retry = { min: Math.min(schedule.logInterval, POLL_INTERVAL), max: checkIntervalOf(schedule) };
+      await sleep(failures === 0 ? retry.min : backoff(retry, failures, Math.random), signal);
+    }
+  }
+
+  async #step(client: RaftClient): Promise<void> {
+    const { signal } = this.#deps;
+    if (!this.#isRestored) {
+      const { states } = await (await GroupCensus.open(client, signal)).restoreProgress();
+      // A group that is being restored lacks members, and others do not exist yet.
+      if (states.includes('pending')) return;
+      this.#isRestored = true;
+    }
+    if (performance.now() >= this.#nextAuditAt) await this.#audit();
+    await this.#noticeChanges();
+    const due = [...this.#jobs].filter(([id, job]) => this.#isDue(id, job));
+    const census = due.length === 0 ? undefined : await GroupCensus.open(client, signal);
+    const saving: Promise<void>[] = [];
+    const examine = async ([id, job]: [GroupId, Job]): Promise<void> => {
+      // The step does not wait for a backup, so that a slow one hides no new group.
+      if (census !== undefined && (await this.#examine(census, id, job))) saving.push(this.#saveLater(client, id, job));
+    };
+    await Promise.all(due.map((each) => this.#attempt(this.#examining, ...each, () => examine(each))));
+    await this.#markListed(client);
+    if (!this.#hasRun) void Promise.all(saving).then(() => this.#firstRound.resolve());
+    this.#hasRun = true;
+  }
+
+  #of(id: GroupId): ArchivedGroup {
+    const group = this.#archived.groups.get(id) ?? { backups: [] };
+    this.#archived.groups.set(id, group);
+    return group;
+  }
+
+  /** A backup that has vanished is due again afterwards. */
+  async #audit(): Promise<void> {
+    const { archive, history, schedule, signal } = this.#deps;
+    const startedAt = performance.now();
+    this.#archived = await listGroups(archive, history, signal);
+    const names = [...this.#archived.groups.values()].flatMap(({ backups }) => backups.map(({ name }) => name));
+    const foreign = names.filter((name) => !this.#written.delete(name) && !this.#known.has(name));
+    // A copy of the cluster whose `main` is idle has the same log, so only its groups show it.
+    if (this.#auditedAt > this.#startedAt + HANDOVER && foreign.length > 0) this.#foreignAt = startedAt;
+    [this.#known, this.#auditedAt] = [new Set(names), startedAt];
+    this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pauseAfter(startedAt));
+    for (const { ended, backups } of schedule.prune ? this.#archived.groups.values() : [])
+      if (Date.now() - (ended ?? Infinity) > schedule.retentionTime)
+        for (const { name } of backups.splice(0)) await archive.delete(name, signal);
+  }
+
+  async #noticeChanges(): Promise<void> {
+    const now = performance.now();
+    for (const [id, local] of await this.#source.names()) {
+      const job = this.#jobs.get(id);
+      const changedAt = this.#hasRun ? now : undefined;
+      if (job === undefined) this.#jobs.set(id, { local, dueAt: now, changedAt, isStored: false, attempts: 0 });
+      else if (job.local !== local) Object.assign(job, { local, dueAt: now, changedAt: job.changedAt ?? now });
+    }
+  }
+
+  #isDue(id: GroupId, job: Job): boolean {
+    if (this.#of(id).ended !== undefined) {
+      Object.assign(job, { isStored: false, failure: undefined });
+      return false;
+    }
+    if (job.isSaving === true) return false;
+    return job.dueAt === Infinity ? job.isStored && this.#isOld(id) : performance.now() >= job.dueAt;
+  }
+
+  /** A wrong clock may have dated the backup in the future. */
+  #isOld(id: GroupId, delay = 0): boolean {
+    return Math.abs(Date.now() - (this.#of(id).backups[0]?.date ?? -Infinity)) >= this.#deps.schedule.every + delay;
+  }
+
+  /** Marks what has become of a group. @returns whether to save it now. */
+  async #examine(census: GroupCensus, id: GroupId, job: Job): Promise<boolean> {
+    const { archive, history, schedule, signal } = this.#deps;
+    const group = this.#of(id);
+    const mark = async (type: 'created' | 'ended'): Promise<void> => {
+      const date = Date.now();
+      await archive.put(markName(history, id, type, date), [Buffer.from('\n')], signal);
+      group[type] = date;
+    };
+    const fate = await census.fateOf(id);
+    job.isStored = fate === 'stored';
+    if (fate === 'stored' && group.created === undefined) await mark('created');
+    // A lost group comes back with a restore, from its last backup.
+    if (fate === 'ended' || (fate === 'lost' && group.backups.length === 0)) await mark('ended');
+    const wantedAt = (job.changedAt ?? Infinity) + schedule.logInterval;
+    const isWanted = job.changedAt === undefined ? this.#isOld(id) : performance.now() >= wantedAt;
+    if (job.isStored && isWanted) return true;
+    job.failure = undefined;
+    // The name is reserved before the group is stored.
+    if (fate === 'unused') this.#retryLater(job, checkIntervalOf(schedule));
+    else job.dueAt = job.isStored ? wantedAt : Infinity;
+    return false;
+  }
+
+  async #save(client: RaftClient, id: GroupId, job: Job): Promise<void> {
+    const { archive, history, schedule, signal } = this.#deps;
+    const { local } = job;
+    const parts = saveGroup(client.group(id), { timeout: SNAPSHOT_TIMEOUT, signal });
+    try {
+      const first = await parts.next();
+      const index = (this.#of(id).backups[0]?.index ?? 0) + 1;
+      // It is dated after the snapshot, so a restore to a date never gets a later write.
+      const backup = newGroupBackup(history, id, { index, date: Date.now(), every: schedule.every });
+      async function* bytes(): AsyncGenerator<Uint8Array, void> {
+        for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
+      }
+      this.#written.add(backup.name);
+      await archive.put(backup.name, throttled(bytes(), signal), signal);
+      // An audit may have listed it meanwhile.
+      const others = (): ScheduledBackup[] => this.#of(id).backups.filter(({ name }) => name !== backup.name);
+      await verifyBackupBytes(throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
+        this.#of(id).backups = others();
+        if (isDamage(error) && schedule.prune) await archive.delete(backup.name, signal);
+        throw error;
+      });
+      const all = [backup, ...others()];
+      const retained = schedule.prune ? retainedBackups(all, backup, schedule, Date.now()) : all;
+      this.#of(id).backups = retained;
+      for (const old of all.toReversed()) if (!retained.includes(old)) await archive.delete(old.name, signal);
+      Object.assign(job, { attempts: 0, failure: undefined });
+      if (job.local === local) Object.assign(job, { dueAt: Infinity, changedAt: undefined });
+    } finally {
+      await parts.return();
+    }
+  }
+
+  async #markListed(client: RaftClient): Promise<void> {
+    const { archive, history, schedule, signal } = this.#deps;
+    if (this.#archived.listed !== undefined || performance.now() < this.#nextListingAt) return;
+    if ([...this.#jobs].some(([id, job]) => job.failure !== undefined && this.#of(id).created === undefined)) return;
+    this.#nextListingAt = performance.now() + schedule.logInterval;
+    const census = await GroupCensus.open(client, signal);
+    if (!isRestoreComplete((await census.restoreProgress()).states)) return;
+    // A new node may lead before it has copied the names.
+    if ((await census.names()).some((id) => !this.#jobs.has(id))) return;
+    const date = Date.now();
+    await archive.put(listedName(history, date), [Buffer.from('\n')], signal);
+    this.#archived.listed = date;
+  }
+
+  /** Never rejects. */
+  async #saveLater(client: RaftClient, id: GroupId, job: Job): Promise<void> {
+    job.isSaving = true;
+    await this.#attempt(job.failure ? this.#retrying : this.#saving, id, job, () => this.#save(client, id, job));
+    job.isSaving = false;
+  }
+
+  /** Runs the work in its turn, and records a failure. */
+  async #attempt(turns: Semaphore, id: GroupId, job: Job, work: () => Promise<void>): Promise<void> {
+    const { signal } = this.#deps;
+    let since = performance.now();
+    try {
+      const release = await turns.take(signal);
+      since = performance.now();
+      await work().finally(release);
+    } catch (err) {
+      if (signal.aborted) return;
+      if (job.failure === undefined) this.#log.warn({ group: id, err }, 'the group cannot be saved for a backup');
+      job.failure ??= { since };
+      this.#retryLater(job, MAX_RETRY);
+    }
+  }
+
+  #retryLater(job: Job, max: number): void {
+    job.dueAt = performance.now() + backoff({ min: Math.min(POLL_INTERVAL, max), max }, ++job.attempts, Math.random);
+  }
+
+  /** It quotes no error, because that of a snapshot may have data of the app. */
+  #problem(): string | undefined {
+    const now = performance.now();
+    const isLate = (id: GroupId): boolean => now - this.#startedAt > BACKUP_DELAY && this.#isOld(id, BACKUP_DELAY);
+    const failing = [...this.#jobs].flatMap(([id, { failure, isStored, changedAt }]) =>
+      now - (failure?.since ?? now) > GRACE || (isStored && changedAt === undefined && isLate(id)) ? id : [],
+    );
+    if (now - this.#foreignAt < this.#deps.schedule.every)
+      return 'gets backups of these groups from a copy of this cluster too: stop it, or give it another archive';
+    if (failing.length === 0) return undefined;
+    return `gets no backup of ${groupsText(failing)}: read the log. If a group is lost, call deleteGroup`;
+  }
+}
