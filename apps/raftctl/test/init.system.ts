@@ -204,9 +204,9 @@ describe('raftctl init', () => {
 
     it('lets only one of the members that have the backup choose its numbers', async () => {
       const restore = await backupOf('saved');
-      const [asked, released] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+      const [asked, released] = [Promise.withResolvers<undefined>(), Promise.withResolvers<undefined>()];
       const held: BackupSpool['renumber'] = (source) => {
-        asked.resolve();
+        asked.resolve(undefined);
         return released.promise.then(() => source);
       };
       const other = { restore, spool: { ...spool, renumber: (source: RestoreSource) => Promise.resolve(source) } };
@@ -214,7 +214,7 @@ describe('raftctl init', () => {
       const first = cluster.ctl(['init']);
       await asked.promise;
       const second = await cluster.ctl(['init', '--endpoints', 'mem:n2', '--timeout', '1000']);
-      released.resolve();
+      released.resolve(undefined);
       expect(second.err).to.include('n1 is restoring its backup too');
       expect((await first).out).to.include('is created from a backup');
     });

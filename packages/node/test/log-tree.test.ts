@@ -38,7 +38,7 @@ const singles = (log: string, first: number, last: number): Upload[] =>
 async function merge({ archive, segments }: Awaited<ReturnType<typeof archiveOf>>): Promise<number> {
   let forks = 0;
   const { signal } = new AbortController();
-  const [onDamage, onFork] = [() => expect.fail('damage'), () => void forks++];
+  const [onDamage, onFork] = [() => expect.fail('damage'), () => (forks += 1)];
   await mergeSegments(segments, { archive, logInterval: 2_000, mayDelete: true, onDamage, onFork, signal });
   return forks;
 }

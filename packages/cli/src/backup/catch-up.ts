@@ -30,13 +30,14 @@ export async function catchUp(connection: Connection, node: string, options: Cat
     throw mayBeStale(id, `no leader has confirmed its state (${error.message})`, error);
   });
   const follows = ({ leader, failure }: NodeStatus): boolean => leader !== undefined && failure === undefined;
-  for (let followedAt = performance.now(); ; await waitFor(systemClock(), POLL_MS, signal)) {
+  for (let followedAt = performance.now(); ; ) {
     const status = await client.status(node, { signal });
     if (status.appliedIndex >= index && follows(status)) return index;
     const now = performance.now();
     if (follows(status)) followedAt = now;
     if (now - followedAt >= connection.timeout) throw mayBeStale(id, 'it follows no leader');
     if (now >= deadline) throw mayBeStale(id, `it has applied only ${status.appliedIndex} of ${index} entries`);
+    await waitFor(systemClock(), POLL_MS, signal);
   }
 }
 

@@ -300,11 +300,12 @@ export class Groups {
       for (let failures = 1; ; failures++) {
         if (signal.aborted) throw new AbortedError(mayBeMarked ? 'unknown' : 'not_applied', signal.reason);
         try {
-          return await deleteGroup({ ...this.#deps, client, signal }, id, await creator.survey(id, signal));
+          await deleteGroup({ ...this.#deps, client, signal }, id, await creator.survey(id, signal));
+          return;
         } catch (error) {
           if (!(error instanceof UnavailableError)) throw error;
           mayBeMarked ||= (await this.#deps.reservations.deleted()).has(id) || error.outcome === 'unknown';
-          if (this.#clock.now() >= deadline && !signal.aborted)
+          if (this.#clock.now() >= deadline)
             throw mayBeMarked
               ? new UnavailableError(
                   `the deletion of group ${id} may have begun: repeat it. ${error.message}`,

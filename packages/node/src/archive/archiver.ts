@@ -231,7 +231,10 @@ export class Archiver {
     if (lag === undefined) return;
     const { schedule, log } = this.#options;
     lag.noteApplied(group.status().appliedIndex, group.isLeader && !check.isLoading);
-    if (end !== undefined) return lag.noteStored(end);
+    if (end !== undefined) {
+      lag.noteStored(end);
+      return;
+    }
     const store = async (): Promise<number> => {
       const history = check.history ?? (await check.lookUpHistory());
       if (history === undefined) return 0;

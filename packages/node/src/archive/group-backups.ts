@@ -76,7 +76,7 @@ export class GroupBackups {
   readonly #saving = new Semaphore(CONCURRENCY);
   /** For groups that have failed, because each may take a timeout. */
   readonly #retrying = new Semaphore(CONCURRENCY);
-  readonly #firstRound = Promise.withResolvers<void>();
+  readonly #firstRound = Promise.withResolvers<undefined>();
   readonly #startedAt = performance.now();
   #archived: ArchivedGroups = { groups: new Map() };
   /** The backups of the last audit. */
@@ -110,16 +110,19 @@ export class GroupBackups {
   /** Ends when the signal fires. @param isOwnHistory whether the history is known to have this cluster's log. */
   async run(isOwnHistory: () => boolean): Promise<void> {
     const { report, schedule, signal } = this.#deps;
+    const setProblem = (text: string | undefined): void => {
+      if (!signal.aborted) report.set('groups', text);
+    };
     for (let failures = 0; !signal.aborted; ) {
       const client = isOwnHistory() ? this.#source.client() : undefined;
       try {
         if (client !== undefined) await this.#step(client);
         failures = 0;
-        if (!signal.aborted) report.set('groups', this.#problem());
+        setProblem(this.#problem());
       } catch (error) {
         failures++;
-        if (!signal.aborted) report.set('groups', `gets no backup of the groups: ${errorMessage(error)}`);
-        this.#firstRound.resolve();
+        setProblem(`gets no backup of the groups: ${errorMessage(error)}`);
+        this.#firstRound.resolve(undefined);
       }
       const retry = { min: Math.min(schedule.logInterval, POLL_INTERVAL), max: checkIntervalOf(schedule) };
       await sleep(failures === 0 ? retry.min : backoff(retry, failures, Math.random), signal);
@@ -145,7 +148,7 @@ export class GroupBackups {
     };
     await Promise.all(due.map((each) => this.#attempt(this.#examining, ...each, () => examine(each))));
     await this.#markListed(client);
-    if (!this.#hasRun) void Promise.all(saving).then(() => this.#firstRound.resolve());
+    if (!this.#hasRun) void Promise.all(saving).then(() => this.#firstRound.resolve(undefined));
     this.#hasRun = true;
   }
 

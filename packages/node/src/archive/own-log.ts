@@ -55,8 +55,7 @@ export class OwnLog {
   }
 
   get #snapshot(): EntryId {
-    const { index, term, time } = this.#group.consensusState.snapshot;
-    return { index, term, time };
+    return this.#group.snapshotEntry;
   }
 
   async compare(archive: Archive, parts: Parts, signal: AbortSignal): Promise<Comparison> {

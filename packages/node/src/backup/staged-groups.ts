@@ -127,7 +127,10 @@ export class StagedGroups {
 
   /** Durably replaces the record. */
   async write(record: RestoreRecord | undefined): Promise<void> {
-    if (record === undefined) return await rm(this.#folder, { recursive: true, force: true });
+    if (record === undefined) {
+      await rm(this.#folder, { recursive: true, force: true });
+      return;
+    }
     await resolveDirectory(this.#folder, true);
     const file = path.join(this.#folder, RECORD);
     await writeFile(`${file}.new`, `${JSON.stringify(record)}\n`, { mode: 0o600, flush: true });

@@ -41,7 +41,7 @@ interface Listing extends History {
   readonly fork?: Fork | undefined;
 }
 
-/** By the name of each part that was read, and by the id of a history for its groups: what is wrong with it, if anything. */
+/** By the name of each part that was read, or the id of a history for its groups: what is wrong, if anything. */
 type Problems = Map<string, string | undefined>;
 
 export async function archiveLs(call: ArchiveCall, location: string): Promise<number> {

@@ -465,6 +465,12 @@ export class RaftGroup {
     return this.consensusState.log;
   }
 
+  /** @internal The last entry of the recorded snapshot. */
+  get snapshotEntry(): { readonly index: number; readonly term: number; readonly time: number } {
+    const { index, term, time } = this.consensusState.snapshot;
+    return { index, term, time };
+  }
+
   /** @internal See `GroupDriver.readApplied`. */
   readApplied(from: number, maxBytes: number): Promise<EntryBatch | undefined> {
     return this.#driver.readApplied(from, Infinity, maxBytes);

@@ -4,6 +4,7 @@
  * section is `main`. The `End` block says whether the cluster may have had further groups.
  */
 import { ChunkReader } from '../../../internal/chunk-reader.js';
+import { copyBytes } from '../../../model/copy-bytes.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
 import { DEFAULT_GROUP, type GroupId, groupId } from '../../../model/ids.js';
 import { openResource, type ResourceHeader } from './resource.js';
@@ -32,7 +33,7 @@ export async function* encodeGroupsBackup(
   sections: AsyncIterable<GroupsSection> | Iterable<GroupsSection>,
   listsAll: boolean,
 ): AsyncGenerator<Uint8Array, void> {
-  yield MAGIC.slice();
+  yield copyBytes(MAGIC);
   for await (const section of sections) {
     yield jsonBlock(BlockKind.Header, { type: section.type, group: section.group });
     if (section.type === 'saved')
