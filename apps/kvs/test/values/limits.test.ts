@@ -22,7 +22,7 @@ async function fragment(replica: Replica, freeBytes: number): Promise<() => numb
   await replica.checkpoint();
   const capacity = replica.diskBytes + freeBytes;
   const free = (): number => capacity - replica.diskBytes;
-  mock.method(fs, 'statfsSync', () => ({ bavail: free(), bsize: 1 }));
+  mock.method(fs, 'statfsSync', () => ({ bavail: free(), frsize: 1 }));
   syncBuiltinESMExports();
   replica.options.minFreeBytes = MIN_FREE;
   replica.apply(del('2', '\0'));

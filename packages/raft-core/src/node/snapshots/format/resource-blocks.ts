@@ -115,7 +115,7 @@ function checkMagic(found: Uint8Array, otherVersion: number | undefined): void {
   if (version === SNAPSHOT_VERSION || version === otherVersion) return;
   if (version === GROUPS_VERSION)
     throw new UnknownEntryError(
-      'this backup has several groups: restore it into empty nodes with the option groups, or save one with --group',
+      'this backup has several groups: restore it into empty nodes with the option groups, or save one group alone',
     );
   if (version > GROUPS_VERSION && version !== STORE_FILE_MARK)
     throw new UnknownEntryError(
