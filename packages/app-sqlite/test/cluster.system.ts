@@ -127,10 +127,9 @@ describe('nodes with SQLite', function () {
 
     await using cluster = await Cluster.of(2);
     const options = { restore: old.path('first') };
-    const node = await cluster.start('n1', options);
+    const [node] = await Promise.all([cluster.start('n1', options), cluster.start('n2', options)]);
     // This file has no command yet. Its backup must not lead to a reuse of indexes.
     expect((await save('third', cluster.path('n1', FILE))).index).to.be.above(2 ** 40);
-    await cluster.start('n2', options);
     expect(await node.commands.sql(ADD)).to.deep.equal([[2]]);
     expect((await node.status()).effects).to.equal(1);
   });

@@ -74,6 +74,7 @@ describe('the comparison of replicas', function () {
       address,
       '--node',
       address,
+      '--stale',
       '--timeout',
       '3000',
     ]);
