@@ -83,7 +83,7 @@ interface TermWork extends Work {
   readonly startedAt: number;
 }
 
-/** Continuous backup on one node. It only reads from the group, which never waits for it. */
+/** Continuous backup on one node. The group never waits for it. */
 export class Archiver {
   readonly report: ArchiveReport;
   readonly #options: ArchiverOptions;
@@ -275,8 +275,7 @@ export class Archiver {
     const deps = { ...this.#depsOf(group, stop), history };
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
     const replayStart = this.#replayStart;
-    const groups = app.otherGroups && new GroupBackups(deps, app.otherGroups, log);
-    void groups?.run(() => upload?.end !== undefined);
+    const groups = app.otherGroups && upload && new GroupBackups(deps, app.otherGroups, upload, log);
     const source = sourceOf(group, app, groups);
     const restartCheck = upload && new RestartCheck(deps, upload, replayStart);
     const mayNeedOtherCode: BackupSource['mayNeedOtherCode'] = (backup) =>
@@ -286,6 +285,7 @@ export class Archiver {
     startLeaderWork(deps, {
       source: withoutAppData({ ...source, mayNeedOtherCode, keptAt: () => replayStart.keptAt }, log),
       upload,
+      groups,
       async barrier() {
         await app.barrier(group, { signal: stop.signal, timeout: BARRIER_TIMEOUT });
         replayStart.limitTo(group.status().appliedIndex);

@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import type { EntryBatch } from '@lolraft/raft-core';
 
 /**
@@ -15,6 +16,16 @@ export interface EntryId {
 export function idIn(batch: EntryBatch, index: number): EntryId {
   return { index, term: batch.term(index), time: batch.time(index), checksum: batch.checksum(index) };
 }
+
+/** Stands for an entry in a name. */
+export interface EntryName {
+  readonly index: number;
+  /** See `tagOf`. */
+  readonly tag: string;
+}
+
+export const tagOf = ({ term, time, checksum }: EntryId): string =>
+  crc32([term, time, checksum].join()).toString(16).padStart(8, '0');
 
 /** For two entries with one index. */
 export function isSameEntry(a: EntryId, b: EntryId): boolean {

@@ -4,10 +4,9 @@
  * A history has a *fork* if clones have stored different logs in it. Each log that can be restored is a *branch*. Its
  * name, HISTORY@INDEX-TAG, stands for one of its entries, so it stays valid while the log grows or is merged.
  */
-import { crc32 } from 'node:zlib';
 import { type Archive, InvalidArgumentError } from '@lolraft/raft-core';
 import { verifyBackupBytes } from '../backup/restore-source.js';
-import type { EntryId } from './entry-id.js';
+import { type EntryName, idIn, tagOf } from './entry-id.js';
 import { readLog } from './log-reader.js';
 import { type Levels, type LogNode, readTree } from './log-tree.js';
 import { type Backup, inLogOrder, type Parts, type Point, periodsOf, pointText, type Segment } from './parts.js';
@@ -29,10 +28,8 @@ export interface Fork {
   readonly hasStrayEntries: boolean;
 }
 
-export interface BranchName {
+export interface BranchName extends EntryName {
   readonly history: string;
-  readonly index: number;
-  readonly tag: string;
 }
 
 /** Undefined if the choice of a cluster names no branch. */
@@ -40,9 +37,6 @@ export function parseBranch(cluster: string | undefined): BranchName | undefined
   const [, history, index, tag = ''] = BRANCH.exec(cluster ?? '') ?? [];
   return history === undefined ? undefined : { history, index: Number(index), tag };
 }
-
-const tagOf = ({ term, time, checksum }: EntryId): string =>
-  crc32([term, time, checksum].join()).toString(16).padStart(8, '0');
 
 /** The newest segments that share an entry with another, up to `MAX_OVERLAP_BYTES`. */
 export function overlapping(listed: readonly Segment[]): Segment[] {
@@ -178,6 +172,26 @@ export async function readBranch(
   throw new InvalidArgumentError(
     `${archive.location} has no branch ${name.history}@${name.index}-${name.tag}: "raftctl archive verify" lists them`,
   );
+}
+
+/**
+ * The result says whether a branch has an entry. One behind the fork must be intact for that.
+ * @param parts all of the history.
+ * @param branch the result of `readBranch`.
+ */
+export async function entryTestOf(
+  archive: Archive,
+  parts: Parts,
+  branch: Parts,
+  signal?: AbortSignal,
+): Promise<(entry: EntryName) => Promise<boolean>> {
+  const forkIndex = (await readFork(archive, parts, signal))?.index ?? Infinity;
+  return async ({ index, tag }) => {
+    if (index < forkIndex) return true;
+    for await (const read of readLog(archive, branch.segments, { after: index - 1, to: index }, signal))
+      if (read instanceof DatedBatch) return tagOf(idIn(read.batch, index)) === tag;
+    return false;
+  };
 }
 
 /** Continues "the history ID". */

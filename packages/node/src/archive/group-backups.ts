@@ -5,17 +5,22 @@
  *    is saved again on the schedule, and after a change of its voters.
  * 2. A group that fails is reported, keeps its backups, and stops no other.
  * 3. A backup is deleted only after a newer one was read back, or once the retention has passed since the group ended.
+ *    As for `main`, the leader first looks for the parts of a clone (`foreign-check.ts`).
  * 4. The history is marked as listed only when it names every group, and the cluster's own restore is complete.
+ * 5. Each object is bound to a new entry of `main` (`group-parts.ts`). So the logs of clones differ, even if `main` is
+ *    idle, and a restore gives the groups of one cluster.
  */
 import type { RaftClient } from '@lolraft/raft-client';
 import { groupsText, saveGroup } from '@lolraft/raft-client/internal';
-import { type GroupId, systemClock } from '@lolraft/raft-core';
+import { type GroupId, RaftError, systemClock } from '@lolraft/raft-core';
 import { backoff, errorMessage, Semaphore, waitAtMost } from '@lolraft/raft-core/internal';
 import { GroupCensus, isRestoreComplete } from '../backup/group-census.js';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import type { Log } from '../log/log.js';
 import { throttled } from './backups.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
+import { tagOf } from './entry-id.js';
+import { type ForeignCheck, MAX_KNOWN_PARTS } from './foreign-check.js';
 import {
   type ArchivedGroup,
   type ArchivedGroups,
@@ -23,7 +28,10 @@ import {
   listGroups,
   markName,
   newGroupBackup,
+  type Stamp,
 } from './group-parts.js';
+import type { LogUpload } from './log-upload.js';
+import { lastSegments, listBackups } from './parts.js';
 import { retainedBackups, type ScheduledBackup } from './retention.js';
 import { isDamage } from './segment.js';
 
@@ -39,8 +47,6 @@ const FIRST_ROUND_TIMEOUT = 300_000;
 const MAX_RETRY = 300_000;
 /** Milliseconds for which a group may fail before that is reported. Its leader may be changing. */
 const GRACE = 3_000;
-/** Milliseconds for which the previous leader may still write. */
-const HANDOVER = 30_000;
 /** Milliseconds by which a backup may be late although no request has failed. */
 const BACKUP_DELAY = 3 * 3_600_000;
 
@@ -62,14 +68,23 @@ interface Job {
   isStored: boolean;
   isSaving?: boolean;
   attempts: number;
-  /** Since when the attempts have failed, by `performance.now`. */
-  failure?: { readonly since: number } | undefined;
+  /** Since when the attempts have failed, by `performance.now`, and the last result of `causeOf`. */
+  failure?: { readonly since: number; readonly cause: string } | undefined;
+}
+
+/** It has only the code of the error, because the message of a snapshot's error may have data of the app. */
+function causeOf(error: unknown): string {
+  if (!(error instanceof RaftError)) return ': read the log';
+  const { code } = error;
+  const isRefused = code === 'PERMISSION_DENIED' || code === 'UNAUTHENTICATED';
+  return `, because of ${code}: ${isRefused ? 'give each node a credential with the role admin' : 'read the log'}`;
 }
 
 /** The work of one term. */
 export class GroupBackups {
   readonly #deps: ArchiveDeps;
   readonly #source: GroupSource;
+  readonly #upload: LogUpload;
   readonly #log: Log;
   readonly #jobs = new Map<GroupId, Job>();
   readonly #examining = new Semaphore(CONCURRENCY);
@@ -79,20 +94,19 @@ export class GroupBackups {
   readonly #firstRound = Promise.withResolvers<undefined>();
   readonly #startedAt = performance.now();
   #archived: ArchivedGroups = { groups: new Map() };
-  /** The backups of the last audit. */
-  #known = new Set<string>();
-  /** The backups that this node has begun, until an audit lists them. */
-  readonly #written = new Set<string>();
-  #auditedAt = 0;
-  #foreignAt = -Infinity;
+  /** Of each group, the newest backup that was read back since its last pruning. */
+  readonly #verified = new Map<GroupId, ScheduledBackup>();
+  #nextPruningAt = 0;
+  #pruningProblem: string | undefined;
   #nextAuditAt = 0;
   #nextListingAt = 0;
   #hasRun = false;
   #isRestored = false;
 
-  constructor(deps: ArchiveDeps, source: GroupSource, log: Log) {
+  constructor(deps: ArchiveDeps, source: GroupSource, upload: LogUpload, log: Log) {
     this.#deps = deps;
     this.#source = source;
+    this.#upload = upload;
     this.#log = log;
   }
 
@@ -107,18 +121,20 @@ export class GroupBackups {
     return waitAtMost(systemClock(), this.#firstRound.promise, FIRST_ROUND_TIMEOUT, this.#deps.signal);
   }
 
-  /** Ends when the signal fires. @param isOwnHistory whether the history is known to have this cluster's log. */
-  async run(isOwnHistory: () => boolean): Promise<void> {
+  /** Ends when the signal fires. */
+  async run(foreignCheck: ForeignCheck): Promise<void> {
     const { report, schedule, signal } = this.#deps;
     const setProblem = (text: string | undefined): void => {
       if (!signal.aborted) report.set('groups', text);
     };
     for (let failures = 0; !signal.aborted; ) {
-      const client = isOwnHistory() ? this.#source.client() : undefined;
+      // Until the upload has begun, the history may have another log.
+      const client = this.#upload.end === undefined ? undefined : this.#source.client();
       try {
         if (client !== undefined) await this.#step(client);
+        await this.#tryPruning(foreignCheck);
         failures = 0;
-        setProblem(this.#problem());
+        setProblem(this.#problem() ?? this.#pruningProblem);
       } catch (error) {
         failures++;
         setProblem(`gets no backup of the groups: ${errorMessage(error)}`);
@@ -163,15 +179,57 @@ export class GroupBackups {
     const { archive, history, schedule, signal } = this.#deps;
     const startedAt = performance.now();
     this.#archived = await listGroups(archive, history, signal);
-    const names = [...this.#archived.groups.values()].flatMap(({ backups }) => backups.map(({ name }) => name));
-    const foreign = names.filter((name) => !this.#written.delete(name) && !this.#known.has(name));
-    // A copy of the cluster whose `main` is idle has the same log, so only its groups show it.
-    if (this.#auditedAt > this.#startedAt + HANDOVER && foreign.length > 0) this.#foreignAt = startedAt;
-    [this.#known, this.#auditedAt] = [new Set(names), startedAt];
     this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pauseAfter(startedAt));
-    for (const { ended, backups } of schedule.prune ? this.#archived.groups.values() : [])
-      if (Date.now() - (ended ?? Infinity) > schedule.retentionTime)
-        for (const { name } of backups.splice(0)) await archive.delete(name, signal);
+  }
+
+  /** A failure delays no backup. */
+  async #tryPruning(foreignCheck: ForeignCheck): Promise<void> {
+    const { schedule } = this.#deps;
+    if (!schedule.prune || !foreignCheck.mayPrune || performance.now() < this.#nextPruningAt) return;
+    try {
+      await this.#prune(foreignCheck);
+      this.#pruningProblem = undefined;
+    } catch (error) {
+      this.#pruningProblem = `gets no pruning of the groups: ${errorMessage(error)}`;
+      this.#nextPruningAt = performance.now() + checkIntervalOf(schedule);
+    }
+  }
+
+  /** Rule 3. */
+  async #prune(foreignCheck: ForeignCheck): Promise<void> {
+    const { archive, history, signal } = this.#deps;
+    const startedAt = performance.now();
+    const expired = [...this.#archived.groups].flatMap(([id, group]) =>
+      this.#expiredOf(id, group).map((backup) => [group, backup] as const),
+    );
+    if (expired.length === 0) {
+      this.#verified.clear();
+      return;
+    }
+    // A clone's entry is stored before its backup, so this listing has it.
+    const segments = await lastSegments(archive, history, MAX_KNOWN_PARTS, signal);
+    const mayPrune = await foreignCheck.check({ backups: await listBackups(archive, history, signal), segments });
+    this.#nextPruningAt = performance.now() + pauseAfter(startedAt);
+    for (const [group, backup] of mayPrune ? expired : []) {
+      await archive.delete(backup.name, signal);
+      group.backups = group.backups.filter((each) => each !== backup);
+    }
+  }
+
+  /** The oldest first. */
+  #expiredOf(id: GroupId, { ended = Infinity, backups }: ArchivedGroup): ScheduledBackup[] {
+    const { schedule } = this.#deps;
+    if (Date.now() - ended > schedule.retentionTime) return backups.toReversed();
+    const verified = this.#verified.get(id);
+    if (verified === undefined || !backups.some(({ name }) => name === verified.name)) return [];
+    const retained = retainedBackups(backups, verified, schedule, Date.now());
+    return backups.filter((backup) => !retained.includes(backup)).reverse();
+  }
+
+  /** Call it after the content of an object was read. So a restore to a date or an entry gets no later write. */
+  async #stamp(): Promise<Stamp> {
+    const entry = await this.#upload.storeNewEntry();
+    return { index: entry.index, tag: tagOf(entry), date: Date.now() };
   }
 
   async #noticeChanges(): Promise<void> {
@@ -203,9 +261,9 @@ export class GroupBackups {
     const { archive, history, schedule, signal } = this.#deps;
     const group = this.#of(id);
     const mark = async (type: 'created' | 'ended'): Promise<void> => {
-      const date = Date.now();
-      await archive.put(markName(history, id, type, date), [Buffer.from('\n')], signal);
-      group[type] = date;
+      const stamp = await this.#stamp();
+      await archive.put(markName(history, id, type, stamp), [Buffer.from('\n')], signal);
+      group[type] = stamp.date;
     };
     const fate = await census.fateOf(id);
     job.isStored = fate === 'stored';
@@ -228,13 +286,10 @@ export class GroupBackups {
     const parts = saveGroup(client.group(id), { timeout: SNAPSHOT_TIMEOUT, signal });
     try {
       const first = await parts.next();
-      const index = (this.#of(id).backups[0]?.index ?? 0) + 1;
-      // It is dated after the snapshot, so a restore to a date never gets a later write.
-      const backup = newGroupBackup(history, id, { index, date: Date.now(), every: schedule.every });
+      const backup = newGroupBackup(history, id, await this.#stamp(), schedule.every);
       async function* bytes(): AsyncGenerator<Uint8Array, void> {
         for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
       }
-      this.#written.add(backup.name);
       await archive.put(backup.name, throttled(bytes(), signal), signal);
       // An audit may have listed it meanwhile.
       const others = (): ScheduledBackup[] => this.#of(id).backups.filter(({ name }) => name !== backup.name);
@@ -243,10 +298,8 @@ export class GroupBackups {
         if (isDamage(error) && schedule.prune) await archive.delete(backup.name, signal);
         throw error;
       });
-      const all = [backup, ...others()];
-      const retained = schedule.prune ? retainedBackups(all, backup, schedule, Date.now()) : all;
-      this.#of(id).backups = retained;
-      for (const old of all.toReversed()) if (!retained.includes(old)) await archive.delete(old.name, signal);
+      this.#of(id).backups = [backup, ...others()];
+      this.#verified.set(id, backup);
       Object.assign(job, { attempts: 0, failure: undefined });
       if (job.local === local) Object.assign(job, { dueAt: Infinity, changedAt: undefined });
     } finally {
@@ -263,9 +316,9 @@ export class GroupBackups {
     if (!isRestoreComplete((await census.restoreProgress()).states)) return;
     // A new node may lead before it has copied the names.
     if ((await census.names()).some((id) => !this.#jobs.has(id))) return;
-    const date = Date.now();
-    await archive.put(listedName(history, date), [Buffer.from('\n')], signal);
-    this.#archived.listed = date;
+    const stamp = await this.#stamp();
+    await archive.put(listedName(history, stamp), [Buffer.from('\n')], signal);
+    this.#archived.listed = stamp.date;
   }
 
   /** Never rejects. */
@@ -285,8 +338,9 @@ export class GroupBackups {
       await work().finally(release);
     } catch (err) {
       if (signal.aborted) return;
-      if (job.failure === undefined) this.#log.warn({ group: id, err }, 'the group cannot be saved for a backup');
-      job.failure ??= { since };
+      const cause = causeOf(err);
+      if (job.failure?.cause !== cause) this.#log.warn({ group: id, err }, 'the group cannot be saved for a backup');
+      job.failure = { since: job.failure?.since ?? since, cause };
       this.#retryLater(job, MAX_RETRY);
     }
   }
@@ -295,16 +349,15 @@ export class GroupBackups {
     job.dueAt = performance.now() + backoff({ min: Math.min(POLL_INTERVAL, max), max }, ++job.attempts, Math.random);
   }
 
-  /** It quotes no error, because that of a snapshot may have data of the app. */
   #problem(): string | undefined {
     const now = performance.now();
     const isLate = (id: GroupId): boolean => now - this.#startedAt > BACKUP_DELAY && this.#isOld(id, BACKUP_DELAY);
-    const failing = [...this.#jobs].flatMap(([id, { failure, isStored, changedAt }]) =>
-      now - (failure?.since ?? now) > GRACE || (isStored && changedAt === undefined && isLate(id)) ? id : [],
+    const failing = [...this.#jobs].filter(
+      ([id, { failure, isStored, changedAt }]) =>
+        now - (failure?.since ?? now) > GRACE || (isStored && changedAt === undefined && isLate(id)),
     );
-    if (now - this.#foreignAt < this.#deps.schedule.every)
-      return 'gets backups of these groups from a copy of this cluster too: stop it, or give it another archive';
-    if (failing.length === 0) return undefined;
-    return `gets no backup of ${groupsText(failing)}: read the log. If a group is lost, call deleteGroup`;
+    const byCause = Map.groupBy(failing, ([, { failure }]) => failure?.cause ?? " in time: check the storage's speed");
+    const texts = [...byCause].map(([cause, jobs]) => `no backup of ${groupsText(jobs.map(([id]) => id))}${cause}`);
+    return texts.length === 0 ? undefined : `gets ${texts.join('. It gets ')}`;
   }
 }

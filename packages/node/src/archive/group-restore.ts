@@ -1,4 +1,4 @@
-// Adds the other groups to a restore point of `main`. Each is at its last backup up to that point.
+// Adds the other groups to a restore point of `main`. Each is at its last backup in that log, up to that point.
 import { groupsText } from '@lolraft/raft-client/internal';
 import { type Archive, CorruptionError, DEFAULT_GROUP, type GroupId } from '@lolraft/raft-core';
 import { encodeGroupsBackup, type GroupsSection } from '@lolraft/raft-core/internal';
@@ -18,9 +18,9 @@ export async function findClusterPoint(
 ): Promise<RestorePoint> {
   const { warn, signal } = options;
   const point = await findRestorePoint(archive, target, options);
-  const { listed, groups } = await listGroups(archive, point.history, signal);
+  const { listed, groups } = await listGroups(archive, point.history, signal, (entry) => point.hasEntry(entry));
   if (listed === undefined && groups.size === 0) return point;
-  const limit = target.before === undefined ? limitsOf(target).date : point.date;
+  const limit = Math.min(limitsOf(target).date, Number.MAX_VALUE);
   const saved = new Map<GroupId, Backup>();
   const [ended, missing, later]: [GroupId[], GroupId[], GroupId[]] = [[], [], []];
   const listsAll = listed !== undefined && listed <= limit;
@@ -32,7 +32,7 @@ export async function findClusterPoint(
     else if (hasEnded) ended.push(id);
     else (listsAll && (group.created ?? 0) > limit ? later : missing).push(id);
   }
-  if (later.length > 0) warn(`${groupsText(later)} appeared in the archive after that point, and will not be restored`);
+  if (later.length > 0) warn(`${groupsText(later)} appeared after that point or in a clone, and will not be restored`);
   if (missing.length > 0) warn(`the archive has no backup of ${groupsText(missing)} up to that point`);
   function* sections(): Generator<GroupsSection, void> {
     yield { type: 'saved', group: DEFAULT_GROUP, bytes: point.read() };

@@ -2,6 +2,7 @@ import { type BackupSource, Backups } from './backups.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, repeat } from './deps.js';
 import { ForeignCheck } from './foreign-check.js';
 import { ForkCheck } from './fork-check.js';
+import type { GroupBackups } from './group-backups.js';
 import type { LogUpload } from './log-upload.js';
 import { UPLOADS_PER_MERGE } from './merge.js';
 import type { Segment } from './parts.js';
@@ -16,6 +17,8 @@ export interface LeaderOptions {
   readonly source: BackupSource;
   /** Undefined with shards. */
   readonly upload: LogUpload | undefined;
+  /** Undefined unless the node runs groups beside `main`. */
+  readonly groups?: GroupBackups | undefined;
   /** See `LogUpload.open`. */
   readonly barrier: () => Promise<unknown>;
   /** Called if the history has another log than this node. Nothing more is stored in it then. */
@@ -28,6 +31,7 @@ export function startLeaderWork(deps: ArchiveDeps, options: LeaderOptions): void
   const foreignCheck = new ForeignCheck(deps, { ownLog: upload?.ownLog, barrier, onDivergence });
   const backups = new Backups(deps, source, upload, foreignCheck);
   if (upload !== undefined) void uploadLog(deps, upload, foreignCheck, options);
+  void options.groups?.run(foreignCheck);
   // Also if no backup succeeds: only pruning frees space in a full archive.
   void prune(deps, backups, foreignCheck, options);
   let hasBackup = false;

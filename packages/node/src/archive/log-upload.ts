@@ -1,5 +1,5 @@
-import { EntryBatch } from '@lolraft/raft-core';
-import { invariant } from '@lolraft/raft-core/internal';
+import { EntryBatch, UnavailableError } from '@lolraft/raft-core';
+import { invariant, Semaphore } from '@lolraft/raft-core/internal';
 import type { ArchiveDeps } from './deps.js';
 import { type EntryId, idIn } from './entry-id.js';
 import { type ForeignCheck, MAX_KNOWN_PARTS } from './foreign-check.js';
@@ -7,6 +7,11 @@ import type { LogTail } from './log-tail.js';
 import { COMPARED_SEGMENTS, type Comparison, newestParts, OwnLog, SEGMENT_BYTES } from './own-log.js';
 import { endOf, lastSegments, listBackups, type Parts } from './parts.js';
 import { type Entries, putSegment } from './segment.js';
+
+/** No session gets this id, so its end is an entry without an effect, which every build can apply. */
+const UNUSED_SESSION = Number.MAX_SAFE_INTEGER;
+/** Milliseconds for the commit of that entry. */
+const COMMIT_TIMEOUT = 10_000;
 
 /** Stores the applied entries as segments, during one term of the leader. */
 export class LogUpload {
@@ -22,6 +27,7 @@ export class LogUpload {
   readonly ownLog: OwnLog;
   readonly #deps: ArchiveDeps;
   readonly #tail: LogTail;
+  readonly #turn = new Semaphore(1);
   /** `addedBytes` of the tail when the last upload began. */
   #addedBytes = 0;
   /** The last entry that it has stored. */
@@ -100,8 +106,22 @@ export class LogUpload {
     return this.#tail.addedBytes - this.#addedBytes >= SEGMENT_BYTES;
   }
 
+  /** Stores an entry that is committed after the call, so no earlier copy of the cluster has it. @throws {RaftError} */
+  async storeNewEntry(): Promise<EntryId> {
+    const { group, signal } = this.#deps;
+    const { index } = await group.session('close', UNUSED_SESSION, { signal, timeout: COMMIT_TIMEOUT });
+    await this.upload();
+    if (this.#last !== undefined && this.#last.index >= index) return this.#last;
+    throw new UnavailableError(`entry ${index} has not reached the archive`, 'not_applied');
+  }
+
   /** Stores all entries that are applied now. */
   async upload(): Promise<void> {
+    const release = await this.#turn.take(this.#deps.signal);
+    await this.#uploadInTurn().finally(release);
+  }
+
+  async #uploadInTurn(): Promise<void> {
     this.#addedBytes = this.#tail.addedBytes;
     const { archive, group, history, report, signal } = this.#deps;
     const { appliedIndex } = group.status();

@@ -23,7 +23,10 @@ export interface BackupOptions {
    * `@lolraft/snapshot-s3`. Its URL may end with `?endpoint=URL&region=NAME&pathStyle=true`.
    */
   readonly to: string | Archive;
-  /** Time between two complete backups. A long log or a restart can bring one sooner. Default: `'24h'`. */
+  /**
+   * Time between two complete backups. A long log or a restart can bring one sooner. Shards, and groups other than
+   * `main`, have no log in the archive, so a restore loses up to this much of their writes. Default: `'24h'`.
+   */
   readonly every?: number | undefined;
   /** For how long each entry can be restored, with a unit, such as `'30d'`. Default: `keep` times `every`. */
   readonly retention?: string | undefined;

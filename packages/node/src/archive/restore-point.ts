@@ -12,8 +12,9 @@ import { verifyBackupBytes } from '../backup/restore-source.js';
 import { encodeBundle } from './bundle.js';
 import { limitsOf, type RestoreTarget } from './options.js';
 import { isWithin } from './choose-history.js';
+import type { EntryName } from './entry-id.js';
 import { findHistory } from './find-history.js';
-import { forkText, hasFork, overlapping, parseBranch, readBranch, readFork } from './forks.js';
+import { entryTestOf, forkText, hasFork, overlapping, parseBranch, readBranch, readFork } from './forks.js';
 import { endsText, hasData, type History, historyText } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import { readLog } from './log-reader.js';
@@ -58,6 +59,8 @@ export interface RestorePoint {
   readonly size: number;
   /** A backup, or a bundle if entries follow it. A restore accepts either. */
   read(): AsyncIterable<Uint8Array>;
+  /** Whether the restored log has an entry that was stored in this history. */
+  hasEntry(entry: EntryName): Promise<boolean>;
 }
 
 /**
@@ -138,6 +141,13 @@ export async function findRestorePoint(
   const size = needed.reduce((sum, segment) => sum + segment.size, backup.size);
   const what = hasShards ? `the backup that began at ${new Date(point.date).toISOString()}` : pointText(point);
   const voters = configuration.voters.map((voter) => hostOfReplica(voter.id));
+  let branchTest: ReturnType<typeof entryTestOf> | undefined;
+  const hasEntry = async (entry: EntryName): Promise<boolean> => {
+    // Without the choice of a branch, the history has one log up to the point.
+    if (entry.index > point.index || branchParts === undefined) return entry.index <= point.index;
+    branchTest ??= allParts(archive, history, signal).then((all) => entryTestOf(archive, all, branchParts, signal));
+    return await (await branchTest)(entry);
+  };
   return {
     description: `${what} of the cluster ${historyText(history)}`,
     history: id,
@@ -145,6 +155,7 @@ export async function findRestorePoint(
     voters,
     size,
     read,
+    hasEntry,
   };
 }
 
