@@ -25,7 +25,13 @@ import type { Archive } from '@lolraft/raft-core';
 import { printable } from '@lolraft/raft-core/internal';
 import { dateText } from '../../app-entries.js';
 import type { Call } from '../../command.js';
-import { type GroupBackupList, groupBackupLines, listGroupBackups, verifyGroupBackups } from './archive-groups.js';
+import {
+  type GroupBackupList,
+  groupBackupLines,
+  lacksBackup,
+  listGroupBackups,
+  verifyGroupBackups,
+} from './archive-groups.js';
 
 /** Milliseconds for which the log may end before a new backup, because it is uploaded at intervals. */
 const UPLOAD_GRACE = 60_000;
@@ -72,9 +78,15 @@ export async function archiveVerify(call: ArchiveCall, location: string): Promis
   for (const { id } of listings)
     problems.set(id, (await verifyGroupBackups(terminal, opened.archive, id)).join('; ') || undefined);
   if (show(call, listings, problems)) return EXIT.ok;
-  const what = listings.some(({ fork }) => fork !== undefined) ? 'different logs in one history' : 'damage or a gap';
-  if (!call.json) terminal.note(`raftctl: ${opened.archive.location} has ${what}`);
+  if (!call.json) terminal.note(`raftctl: ${opened.archive.location} has ${faultOf(listings)}`);
   return EXIT.failed;
+}
+
+const hasOverdueGroups = ({ groups }: Listing): boolean => groups.some(({ isOverdue }) => isOverdue);
+
+function faultOf(listings: readonly Listing[]): string {
+  if (listings.some(({ fork }) => fork !== undefined)) return 'different logs in one history';
+  return listings.some(hasOverdueGroups) ? 'groups without a backup' : 'damage or a gap';
 }
 
 /** Leaves out newer segments, or the verification would never catch up with a busy leader. */
@@ -119,15 +131,18 @@ async function read({ terminal }: Call, archive: Archive, listing: Listing, prob
   return tree;
 }
 
-/** Prints what can be restored. Returns whether there is no damage, no gap and no fork. */
+/** Prints what can be restored. Returns whether there is no damage, no gap, no fork and no overdue group. */
 function show(call: Call, listings: readonly Listing[], problems?: Problems): boolean {
   const clusters = listings.map((listing) => summaryOf(listing, problems));
-  const ok = clusters.every(({ damaged = [], gaps, fork }) => damaged.length + gaps.length === 0 && fork === undefined);
+  const ok =
+    clusters.every(({ damaged = [], gaps, fork }) => damaged.length + gaps.length === 0 && fork === undefined) &&
+    !listings.some(hasOverdueGroups);
+  const isComplete = ok && !listings.some(({ groups }) => groups.some(lacksBackup));
   call.show(
     () => [
       clusters.map((each, i) => `${headingOf(listings[i] as Listing)}\n${summaryText(each)}`).join('\n\n'),
       ...(problems === undefined ? [] : [`\nnot checked: ${NOT_CHECKED}. A drill shows that`]),
-      ...(problems !== undefined && ok ? ['all is well with the stored objects'] : []),
+      ...(problems !== undefined && isComplete ? ['all is well with the stored objects'] : []),
     ],
     () => ({ ok: problems && ok, notChecked: problems && NOT_CHECKED, clusters }),
   );
