@@ -6,6 +6,7 @@ export { runCommand } from './client/run-command.js';
 export { milliseconds, missingUnitNote, wholeNumber } from './client/input/numbers.js';
 export { addCommands, appProgram, isCalled, runIfCalled } from './client/program.js';
 export { describeFailure, isUserFacing } from './client/failure.js';
+export { findAllGroups, findGroups, isGroupElsewhere, respondingEndpoints } from './client/find-groups.js';
 export { table } from './client/table.js';
 export { printableJson } from './client/printable-json.js';
 export { exitOnOutputError, print, processTerminal } from './client/terminal.js';

@@ -14,7 +14,7 @@ export async function noteOneGroup(call: OnlineCall): Promise<void> {
 
 /**
  * Names the other groups of nodes without shards. It does so with --json too, because a script that overlooks them
- * leaves them without a member, an upgrade or a backup.
+ * leaves them without a member or an upgrade.
  * @param what Begins the sentence.
  */
 export async function noteOtherGroups(call: OnlineCall, what = 'this is only about'): Promise<void> {

@@ -1,4 +1,5 @@
 import {
+  asOnlyGroup,
   checkNodeFlags,
   groupSource,
   type NodeFlags,
@@ -12,7 +13,6 @@ import { requestBackup, openShardState, saveBackup } from '@lolraft/sharding/int
 import { forwarded } from '@lolraft/raft-core/internal';
 import type { Call, OnlineCall } from '../command.js';
 import { hasShards } from './shards/has-shards.js';
-import { noteOtherGroups } from './one-group.js';
 import { saveAllGroups } from './save-groups.js';
 import { isKeyValueServer } from './key-value-server.js';
 
@@ -45,16 +45,12 @@ export async function save(call: SaveCall, file: string): Promise<number> {
   const { client, connection, namedGroup, options } = call;
   checkNodeFlags(options);
   const saving = { ...call, program: 'raftctl', timeout: call.namedTimeout ?? WAIT_MS };
-  const saveGroup = async (readState: typeof countBytes): Promise<number> =>
-    saveSnapshot(saving, file, await groupSource(client, connection, options), readState);
-  if (namedGroup !== undefined) return saveGroup(countBytes);
+  const source = (): ReturnType<typeof groupSource> => groupSource(client, connection, options);
+  if (namedGroup !== undefined) return saveSnapshot(saving, file, await source(), countBytes);
   const target = options.node === undefined ? connection : { ...connection, endpoints: [options.node] };
   if (!(await hasShards(target))) {
     const ofAll = await saveAllGroups(call, [saving, file, countUnsharded]);
-    if (ofAll !== undefined) return ofAll;
-    const code = await saveGroup(countUnsharded);
-    await noteOtherGroups(call, 'the file has only');
-    return code;
+    return ofAll ?? saveSnapshot(saving, file, asOnlyGroup(await source(), connection, options), countUnsharded);
   }
   if (options.node !== undefined) throw oneGroupOnly();
   // Its leases span shards, so only kvs can join them.

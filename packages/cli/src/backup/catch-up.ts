@@ -27,7 +27,9 @@ export async function catchUp(connection: Connection, node: string, options: Cat
   const deadline = performance.now() + timeout;
   const index = await commitEntry(client, signal).catch((error: unknown) => {
     if (!(error instanceof RaftError) || signal.aborted) throw error;
-    throw mayBeStale(id, `no leader has confirmed its state (${error.message})`, error);
+    // These messages are about the entry, which the user has not written.
+    const isLeaderless = error.retryable || error.outcome === 'unknown' || error.code === 'DEADLINE_EXCEEDED';
+    throw mayBeStale(id, `no leader has confirmed its state (${isLeaderless ? error.code : error.message})`, error);
   });
   const follows = ({ leader, failure }: NodeStatus): boolean => leader !== undefined && failure === undefined;
   for (let followedAt = performance.now(); ; ) {

@@ -154,7 +154,8 @@ export async function saveSnapshot(
   const saved = await saving.finally(() => terminal.progress(undefined));
   if (options.stale === true) terminal.note(`${program}: warning: with --stale, the file may lack acknowledged writes`);
   const json = JSON.stringify({ node: isGroup ? source.node : undefined, ...saved });
-  const line = options.json === true ? json : `${file}: index ${saved.index}, ${saved.size} bytes`;
+  const groups = saved.groups === undefined ? '' : `, ${saved.groups} ${saved.groups === 1 ? 'group' : 'groups'}`;
+  const line = options.json === true ? json : `${file}: index ${saved.index}, ${saved.size} bytes${groups}`;
   // Keep the summary out of standard output if the snapshot goes there.
   if (file === STANDARD_OUTPUT) terminal.note(line);
   else terminal.print(line);

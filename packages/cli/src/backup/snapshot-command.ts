@@ -11,6 +11,7 @@ import { Command } from 'commander';
 import type { NodeApp } from '../serve/node-app.js';
 import type { AppBackup, ImportedBackup } from './app-backup.js';
 import { importFile } from './import-file.js';
+import { asOnlyGroup } from './only-group.js';
 import { checkNodeFlags, groupSource, nodeOf, saveSnapshot, showSnapshot, WAIT_MS } from './saving.js';
 
 type Program = Pick<NodeApp, 'name' | 'variables'>;
@@ -101,7 +102,9 @@ function save(program: Program, backup: AppBackup): Command {
         const collector = isEntireStore ? await backup.gathering?.(connection) : undefined;
         if (collector !== undefined) return saveSnapshot(call, file, collector, backup.read);
         await using client = new RaftClient({ ...connection, session: false });
-        return await saveSnapshot(call, file, await groupSource(client, connection, options), backup.read);
+        const source = await groupSource(client, connection, options);
+        const isNamed = command.getOptionValueSource('group') !== 'default';
+        return await saveSnapshot(call, file, isNamed ? source : asOnlyGroup(source, connection, options), backup.read);
       });
     });
 }

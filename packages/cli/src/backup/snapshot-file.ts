@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { type FileHandle, link, open, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { CorruptionError, InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
-import { type ResourceHeader, verifyAnyBackup } from '@lolraft/raft-core/internal';
+import { type GroupsContents, type ResourceHeader, verifyAnyBackup } from '@lolraft/raft-core/internal';
 import { LocalFileError } from '../client/local-file-error.js';
 import { errorCode, syncDirectory } from '@lolraft/storage-kit';
 import { lacksHardLinks, rename, syncHandle } from '@lolraft/storage-kit/internal';
@@ -14,6 +14,12 @@ export interface SavedFile {
   readonly file: string;
   readonly index: number;
   readonly size: number;
+  /** With `main`. Undefined for the snapshot of one group, and for shards. */
+  readonly groups?: number;
+}
+
+function countGroups(others: GroupsContents | undefined): Pick<SavedFile, 'groups'> {
+  return others === undefined ? {} : { groups: others.saved.length + 1 };
 }
 
 /**
@@ -39,8 +45,9 @@ export async function saveFile(
     const context = `${file} cannot be written`;
     const last = await writeParts(await withFileError(context, open(temporary, 'r+')), parts, context, onProgress);
     // Reads the written file back, as a new cluster would.
-    checkIndex(await inspectFile(temporary, readState), last.index);
-    return { file, index: last.index, size: last.size };
+    const { header, groups } = await verifyAnyBackup(readFile(temporary), readState);
+    checkIndex(header, last.index);
+    return { file, index: last.index, size: last.size, ...countGroups(groups) };
   });
 }
 
@@ -87,11 +94,11 @@ async function sendParts(
     }
   }
   try {
-    const { header } = await verifyAnyBackup(sent(), readState);
+    const { header, groups } = await verifyAnyBackup(sent(), readState);
     // Assigned by the generator, which the compiler cannot see.
     const { index, size } = checkComplete(last, received);
     checkIndex(header, index);
-    return { index, size };
+    return { index, size, ...countGroups(groups) };
   } finally {
     await target.close();
   }
@@ -180,5 +187,5 @@ export interface FileInfo extends ResourceHeader {
  */
 export async function inspectFile(file: string, readState: StateReader): Promise<FileInfo> {
   const { header, result, groups } = await verifyAnyBackup(readFile(file), readState);
-  return { ...header, counts: { ...result, ...(groups && { 'other groups': groups.saved.length }) } };
+  return { ...header, counts: { ...result, ...countGroups(groups) } };
 }

@@ -564,10 +564,12 @@ export interface NodeStatus {
   readonly ready?: boolean;
   /** Only in the response to a status request, if the node's app is declared and logs changes, and not before 0.4. */
   readonly lastMigration?: LastMigration;
+  /** How many groups the host runs, if several. Only in the response to a status request, and from 0.5. */
+  readonly groupCount?: number;
 }
 
 /** The part of a status that all groups of a host have in common. */
-export type HostCondition = Pick<NodeStatus, 'problems' | 'date' | 'backup' | 'ready' | 'lastMigration'>;
+export type HostCondition = Pick<NodeStatus, 'problems' | 'date' | 'backup' | 'ready' | 'lastMigration' | 'groupCount'>;
 
 /** The last migration that a node's build declares. It tells the builds of a deploy apart. */
 export interface LastMigration {

@@ -7470,6 +7470,9 @@ export namespace lol {
             /** Only for a declared app that logs changes. */
             lastMigration?: (lol.v1.LastMigration.$Properties|null);
 
+            /** How many groups the host runs, if several. */
+            groupCount?: (number|null);
+
             /**
              * Encodes the specified NodeStatus message. Does not implicitly {@link lol.v1.NodeStatus.verify|verify} messages.
              * @param message NodeStatus message or plain object to encode
@@ -7590,6 +7593,9 @@ export namespace lol {
                 /** Only for a declared app that logs changes. */
                 lastMigration?: (lol.v1.LastMigration.$Properties|null);
 
+                /** How many groups the host runs, if several. */
+                groupCount?: (number|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -7628,6 +7634,7 @@ export namespace lol {
               backup?: lol.v1.BackupStatus.$Shape|null;
               ready?: boolean|null;
               lastMigration?: lol.v1.LastMigration.$Shape|null;
+              groupCount?: number|null;
               $unknowns?: Uint8Array[];
             };
         }

@@ -3227,6 +3227,7 @@ class lol_v1_NodeStatus {
     this.backup = null;
     this.ready = null;
     this.lastMigration = null;
+    this.groupCount = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3264,6 +3265,7 @@ class lol_v1_NodeStatus {
     if ((v = m.backup) != null) lol_v1_BackupStatus.encode(v, w.uint32(250).fork(), depth + 1).ldelim();
     if ((v = m.ready) != null) w.uint32(256).bool(v);
     if ((v = m.lastMigration) != null) lol_v1_LastMigration.encode(v, w.uint32(266).fork(), depth + 1).ldelim();
+    if ((v = m.groupCount) != null) w.uint32(320).uint32(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3304,6 +3306,7 @@ class lol_v1_NodeStatus {
         case 250: m.backup = lol_v1_BackupStatus.decode(r, r.size(), depth + 1, m.backup); break;
         case 256: m.ready = r.bool(); break;
         case 266: m.lastMigration = lol_v1_LastMigration.decode(r, r.size(), depth + 1, m.lastMigration); break;
+        case 320: m.groupCount = r.uint32(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -5,7 +5,7 @@ import type { proto } from '../protobuf/generated.js';
 import { cutText } from '../protobuf/text.js';
 import { MAX_FAILURE_BYTES, MAX_PEERS, MAX_PROBLEMS } from './limits.js';
 
-type Fields = Pick<proto.NodeStatus.$Properties, 'problems' | 'date' | 'backup' | 'ready' | 'lastMigration'>;
+type Fields = Pick<proto.NodeStatus.$Properties, keyof HostCondition>;
 
 /** @limit Bytes of the text of a failed check. */
 const MAX_PROBLEM_BYTES = 8_192;
@@ -16,7 +16,8 @@ function cutMigration({ name, state }: LastMigration): LastMigration {
   return { name: cutName(name), state: cutName(state) };
 }
 
-export function conditionToProto({ problems = [], date, backup, ready, lastMigration }: HostCondition): Fields {
+export function conditionToProto(condition: HostCondition): Fields {
+  const { problems = [], date, backup, ready, lastMigration, groupCount } = condition;
   return {
     problems: problems.slice(0, MAX_PROBLEMS).map(({ name, text, kind = '', severity, peers = [] }) => ({
       name: cutName(name),
@@ -29,11 +30,13 @@ export function conditionToProto({ problems = [], date, backup, ready, lastMigra
     backup: backup ?? null,
     ready: ready ?? null,
     lastMigration: lastMigration ? cutMigration(lastMigration) : null,
+    groupCount: groupCount ?? null,
   };
 }
 
 /** @throws {ProtocolError} */
-export function conditionFromProto({ problems: sent, date, backup, ready, lastMigration }: Fields): HostCondition {
+export function conditionFromProto(fields: Fields): HostCondition {
+  const { problems: sent, date, backup, ready, lastMigration, groupCount } = fields;
   const problems = (sent ?? []).slice(0, MAX_PROBLEMS).map(checkFromProto);
   const { age, groupsAge } = backup ?? {};
   return {
@@ -47,6 +50,7 @@ export function conditionFromProto({ problems: sent, date, backup, ready, lastMi
     }),
     ...(typeof ready === 'boolean' && { ready }),
     ...(lastMigration && { lastMigration: cutMigration(scalars(lastMigration)) }),
+    ...(typeof groupCount === 'number' && { groupCount }),
   };
 }
 

@@ -195,6 +195,7 @@ export class RaftHost {
         ...(problems.length > 0 && { problems }),
         ...(backup && { backup }),
         ...this.deployStatus?.(),
+        ...(this.groups.size > 1 && { groupCount: this.groups.size }),
       };
     };
     this.#service = new Service(

@@ -1,0 +1,44 @@
+// A copy is whole, or the command fails. So one group's snapshot passes for the backup of a cluster only if that has no
+// other group.
+import type { RaftClient } from '@lolraft/raft-client';
+import { groupsText } from '@lolraft/raft-client/internal';
+import { InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
+import type { Connection } from '../client/connection.js';
+import { findAllGroups } from '../client/find-groups.js';
+import type { GroupSource, NodeFlags } from './saving.js';
+
+/** The same source, which fails before its first part if the cluster has other groups. */
+export function asOnlyGroup(source: GroupSource, { group, endpoints }: Connection, flags: NodeFlags): GroupSource {
+  const { client, node } = source;
+  return {
+    ...source,
+    async *read(options): AsyncGenerator<SnapshotPart, void> {
+      let isChecked = false;
+      // A node that sends a snapshot has started, so it knows its groups.
+      for await (const part of source.read(options)) {
+        const others = isChecked ? undefined : await otherGroupsText(client, node, group, flags.node ? [] : endpoints);
+        if (others !== undefined)
+          throw new InvalidArgumentError(
+            `nothing was saved, because the file would have only group ${group}, and not ${others}: pass --group ` +
+              `for each, also for ${group}${flags.node ? '. If they are shards, save them all without --node' : ''}`,
+          );
+        isChecked = true;
+        yield part;
+      }
+    },
+  };
+}
+
+/** A listing needs metrics, and leaves out a node that fails. The status has a count, except in older builds. */
+async function otherGroupsText(
+  client: RaftClient,
+  node: string,
+  group: string,
+  endpoints: readonly string[],
+): Promise<string | undefined> {
+  const { running, stopped } = await findAllGroups(client, [...new Set([node, ...endpoints])]);
+  const names = [...new Set([...running.keys(), ...stopped.keys()])].filter((each) => each !== group);
+  if (names.length > 0) return groupsText(names);
+  const { id, groupCount } = await client.status(node);
+  return groupCount === undefined ? undefined : `all ${groupCount} groups of ${id}`;
+}
