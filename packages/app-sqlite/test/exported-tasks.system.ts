@@ -90,7 +90,8 @@ describe('the tasks of an export', function () {
       const init = (...flags: string[]): Promise<unknown> =>
         raftctl('init', '--endpoints', cluster.members['n1']!, '--from', ...flags);
       expect(await failure(init(live))).to.include(PENDING);
-      await init(live, '--tasks', choice);
+      const fate = choice === 'keep' ? 'kept, and will run' : 'dropped';
+      expect(JSON.stringify(await init(live, '--tasks', choice))).to.include(`are ${fate} (timers: 1, effects: 1)`);
       const node = await starting;
       expect(await carried(node)).to.deep.equal([count, count, 1]);
       expect(node.raft.status().term).to.be.above(2 ** 32 + oldTerm);

@@ -20,6 +20,7 @@ export {
 export { type ReplayApp, replayBundle } from './archive/replay.js';
 export { type Bundle, openBundle } from './archive/bundle.js';
 export type { SearchArchives } from './backup/restore-files.js';
+export type { ImportParts } from './backup/with-tasks.js';
 export { findRestorePoint } from './archive/restore-point.js';
 export { listHistories } from './archive/find-history.js';
 export { type History, historyText } from './archive/histories.js';

@@ -29,7 +29,7 @@ export async function importFile(app: DeclaredApp, options: ImportOptions): Prom
     if (database === undefined) await copyDatabase(await realpath(file), copy);
     else await writeFile(copy, database(), { mode: 0o600 });
     connection = new Connection(module, copy, 'load');
-    const { carried, problems: ofTasks } = await importTasks(app, connection, options.tasks);
+    const { carried, problems: ofTasks, warning } = await importTasks(app, connection, options.tasks);
     const problems = [...prepareImport(module, connection, declarationOf(app)), ...ofTasks];
     if (problems.length > 0)
       throw new InvalidArgumentError(`correct the following, and start again\n- ${problems.join('\n- ')}`);
@@ -37,6 +37,7 @@ export async function importFile(app: DeclaredApp, options: ImportOptions): Prom
     const { manifest, migrations } = versionOf(app);
     const meta: Meta = { now: 0, sequence: 0, ...carried?.meta, manifest, inputKeys: 'used', base: '', migrations };
     await writeBackup(backup, connection, { index: 1, term: 1, ...carried, meta });
+    if (warning !== undefined) options.warn?.(warning);
     return backup;
   } catch (cause) {
     if (isDamage(cause)) throw new CorruptionError(`it is damaged (${errorMessage(cause)})`, cause);

@@ -16,6 +16,8 @@ interface ImportedTasks {
   readonly carried: CarriedTasks | undefined;
   /** Why the import must be refused. */
   readonly problems: readonly string[];
+  /** What becomes of the pending tasks, if there are any. */
+  readonly warning?: string | undefined;
 }
 
 /**
@@ -35,12 +37,15 @@ export async function importTasks(
   const { timers, effects } = countCarried(found);
   if (choice === undefined && timers + effects > 0) return { carried: found, problems: [undecided(timers, effects)] };
   const carried = choice === 'drop' ? onlyIdempotencyKeys(found) : found;
+  const fate = choice === 'drop' ? 'are dropped' : 'are kept, and will run';
+  const warning =
+    timers + effects > 0 ? `the pending tasks ${fate} (timers: ${timers}, effects: ${effects})` : undefined;
   // Rows alone may go to an app of any name.
-  if (!isOfBackup && carried.tasks.byId.size === 0) return { carried, problems: [] };
+  if (!isOfBackup && carried.tasks.byId.size === 0) return { carried, problems: [], warning };
   const otherwise = isOfBackup
     ? 'drop them in the old cluster, and save another backup'
     : `delete them from the table ${EXPORT_TABLE}`;
-  return { carried, problems: carriedTaskProblems(app, carried, otherwise) };
+  return { carried, problems: carriedTaskProblems(app, carried, otherwise), warning };
 }
 
 function undecided(timers: number, effects: number): string {

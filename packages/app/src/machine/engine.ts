@@ -217,6 +217,8 @@ export interface ImportOptions extends CopyOptions {
   readonly database?: (() => AsyncIterable<Uint8Array>) | undefined;
   /** What to do with the tasks of an export, or a backup whose timers, effects and idempotency keys replace them. */
   readonly tasks?: TaskChoice | (() => AsyncIterable<Uint8Array>) | undefined;
+  /** Gets what has become of the pending tasks, if there are any. */
+  readonly warn?: ((text: string) => void) | undefined;
 }
 
 /** The state that other code has stored. */

@@ -128,7 +128,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     appName: options.app.name,
     restorePlan: () => plan,
     replicatesChanges: () => app.replicatesChanges(),
-    importFile: async (file, parts) => {
+    importFile: async (file, parts, warn) => {
       if (!hasDatabase(options.app)) return undefined;
       importFolder = folders.scratch('import');
       await removeImport();
@@ -136,6 +136,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
         file,
         ...(parts ?? { tasks: taskChoiceFor(file, options.restore) }),
         folder: importFolder,
+        warn,
         sqlite: options.sqlite,
       });
     },

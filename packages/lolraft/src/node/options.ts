@@ -70,8 +70,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    */
   readonly restore?: string | RestoreOptions;
   /**
-   * Continuous backup: the leader stores backups on a schedule, and the log every few seconds. Shards get only the
-   * backups. Default: none.
+   * Continuous backup: the leader stores backups on a schedule, and the log every few seconds. Shards, and groups
+   * other than `main`, get only the backups. Default: none.
    */
   readonly backup?: BackupOptions | undefined;
   /**

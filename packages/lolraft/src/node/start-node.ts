@@ -1,5 +1,5 @@
 import type { Barrier, Check } from '@lolraft/node';
-import { type AppParts, openBackup } from '@lolraft/node/internal';
+import { type AppParts, type ImportParts, openBackup } from '@lolraft/node/internal';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   type AppCodec,
@@ -31,7 +31,11 @@ export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'rest
   /** Throws if the app must not start from this backup. */
   readonly checkBackup: (snapshot: StoredSnapshot) => MaybePromise<unknown>;
   /** Converts a plain SQLite file into a backup, and returns its path. Undefined if the app has no database. */
-  readonly importFile?: Parameters<typeof openBackup>[2];
+  readonly importFile?: (
+    file: string,
+    parts: ImportParts | undefined,
+    warn: ((text: string) => void) | undefined,
+  ) => MaybePromise<string | undefined>;
   /** Whether a graceful shutdown takes a snapshot now. Default: no. */
   wantsSnapshotOnClose?(appliedIndex: number): boolean;
   /** Closes the files of the app, after the node has stopped or has failed to start. */
@@ -87,7 +91,8 @@ export async function startNode<C, R, Q, A>(
     restorePlan: lifecycle.restorePlan,
     appName: lifecycle.appName,
     stagedGroups: lifecycle.stagedGroups,
-    openBackup: (file) => openBackup(file, lifecycle.checkBackup, lifecycle.importFile),
+    openBackup: (file, warn) =>
+      openBackup(file, lifecycle.checkBackup, (source, parts) => lifecycle.importFile?.(source, parts, warn)),
     async compose() {
       const app = await serving();
       codec = codecOf(app);

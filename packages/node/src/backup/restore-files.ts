@@ -78,6 +78,11 @@ export class RestoreFiles {
     this.#signal = signal;
   }
 
+  /** The file to which `store` writes its input. */
+  get received(): string {
+    return path.join(this.folder, 'backup');
+  }
+
   /** Returns the path of a backup. @throws {RaftError} */
   async fetch(source: string | RestoreOptions): Promise<string> {
     checkRestore(source, this.warn);
@@ -113,7 +118,7 @@ export class RestoreFiles {
   /** Stores a backup or a bundle, and returns the path of a backup. @throws {RaftError} */
   async store(sent: AsyncIterable<Uint8Array>, warn: (text: string) => void): Promise<string> {
     const bytes = withoutRequest(sent, (request) => (this.#request = request));
-    const file = path.join(this.folder, 'backup');
+    const file = this.received;
     const replayed = path.join(this.folder, 'replayed');
     const scratch = path.join(this.folder, 'replay');
     const { progress } = this;

@@ -20,7 +20,7 @@ export function fileSpool(files: RestoreFiles, openSent: OpenSent): BackupSpool 
   }
   return {
     async store(bytes, warn) {
-      let file = files.folder;
+      let file = files.received;
       // The client knows the file by another name.
       const renamed = (text: string): string =>
         text.slice(text.startsWith(RESTORE_LABEL) ? RESTORE_LABEL.length : 0).replaceAll(file, 'the file');
