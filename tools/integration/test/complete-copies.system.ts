@@ -52,7 +52,10 @@ describe('a backup and its restore', function () {
     await leader.close();
     const late = ['snapshot', 'save', nodes.path('late'), ...flags];
     for (const program of ['raftctl', 'kvs', 'lock'])
-      await rejects(run(program, ...late, '--timeout', '1000'), /may lack acknowledged writes.*add --stale/);
+      await rejects(
+        run(program, ...late, '--timeout', '1000'),
+        /may lack acknowledged writes.*its state \([A-Z_]+\).*add --stale/,
+      );
     expect(existsSync(nodes.path('late'))).to.equal(false);
     await rejects(run('raftctl', 'snapshot', 'save', '-', '--stale', '--endpoints', n1), /--stale needs --node/);
     expect((await run('raftctl', ...late, '--stale')).stderr).to.include('may lack acknowledged writes');

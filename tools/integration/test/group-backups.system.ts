@@ -1,4 +1,5 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
@@ -49,7 +50,14 @@ describe('the backup of a cluster with groups', function () {
   });
   const archived = (pattern: RegExp): string[] =>
     readdirSync(cluster.path('archive'), { recursive: true, encoding: 'utf8' }).filter((name) => pattern.test(name));
-  const backupsOf = (group: string): string[] => archived(new RegExp(`^groups.*[/\\\\]${group}[/\\\\]\\d+-\\d+-\\d+$`));
+  const backupsOf = (group: string): string[] =>
+    archived(new RegExp(`^groups.*[/\\\\]${group}[/\\\\]\\d+-\\d+-\\w+-\\d+$`));
+  /** Resolves once the archive has the present state of a group. The next backup may have been read already. */
+  async function isSavedAgain(group: string): Promise<void> {
+    const since = Date.now();
+    const isNew = (name: string): boolean => Number.parseInt(path.basename(name), 10) > since;
+    await until(() => backupsOf(group).filter(isNew).length >= 2, `a new backup of ${group}`);
+  }
 
   const mainIsArchived = (): Promise<void> =>
     until(() => archived(/^verified/).some((name) => name.split(path.sep).length === 3), 'main is archived');
@@ -203,9 +211,22 @@ describe('the backup of a cluster with groups', function () {
     await createWithData('bad', 'good');
     expect((await raftctl('snapshot', 'save', cluster.path('file'))).said).to.include('group bad cannot be saved');
     expect(readdirSync(cluster.path('.')).filter((name) => name.includes('file'))).to.deep.equal([]);
-    await until(async () => (await raftctl('status')).said.includes('gets no backup of group bad'), 'status warns');
+    const warns = async (): Promise<boolean> =>
+      /gets no backup of group bad, because of [A-Z_]+: read the log/.test((await raftctl('status')).said);
+    await until(warns, 'status warns');
+    expect((await raftctl('status')).said).not.to.match(/secret|deleteGroup/);
     expect(backupsOf('good')).to.have.length(1);
     await loseAllDisks();
+    const mark = path.join(cluster.path('archive'), archived(/bad.\d+-\d+-\w+-created$/)[0] ?? '');
+    const verifyAtAge = async (age: number): Promise<unknown[]> => {
+      const aged = mark.replace(/\d+(?=-\d+-\w+-created$)/, String(Date.now() - age));
+      renameSync(mark, aged);
+      const { code, said } = await raftctl('archive', 'verify', cluster.path('archive'));
+      renameSync(aged, mark);
+      return [code, /no backup (yet )?of group bad/.test(said), said.includes('all is well')];
+    };
+    expect(await verifyAtAge(0)).to.deep.equal([0, true, false]);
+    expect(await verifyAtAge(15_000)).to.deep.equal([1, true, false]);
     const said = await restore([cluster.path('archive')]);
     expect(said).to.include('no backup of group bad').and.to.include('complete-restore');
     const [refused] = await Promise.allSettled([node().createGroup('bad', { timeout: 300 })]);
@@ -228,7 +249,8 @@ describe('the backup of a cluster with groups', function () {
     await write('anna', 'later');
     await node().deleteGroup('bert');
     await savedAfter(Date.now() + 2_500, 'anna');
-    expect(backupsOf('anna')).to.include(first).and.to.have.length.below(6);
+    await until(() => backupsOf('anna').length < 6, 'the pruning');
+    expect(backupsOf('anna')).to.include(first);
     await loseAllDisks();
     await restore([cluster.path('archive')]);
     expect([await read('anna'), await node().createGroup('bert')]).to.deep.equal(['later', false]);
@@ -241,11 +263,85 @@ describe('the backup of a cluster with groups', function () {
     expect([code, said.includes(`${path.basename(first ?? '')} is damaged`)], said).to.deep.equal([1, true]);
   });
 
+  it('names a missing role as the cause', async () => {
+    const [accessFile, credential] = [cluster.path('access'), `lol_nodes_${'a'.repeat(43)}`];
+    const hash = createHash('sha256').update(credential).digest('hex');
+    writeFileSync(accessFile, `token nodes write 2099-01-01T00:00:00Z sha256:${hash}`);
+    await startAll({ ...backup(), groups: ['anna'], accessFile, credential });
+    const text = 'gets no backup of group anna, because of PERMISSION_DENIED: give each node a credential';
+    await until(async () => JSON.stringify(await node().client.status()).includes(text), 'status warns');
+  });
+
+  it('gives each branch of a cloned archive its own groups, although main was idle when they were saved', async () => {
+    const options = backup({ every: '500ms', prune: false });
+    const move = (from: string, to: string): void => renameSync(cluster.path(from), cluster.path(to));
+    const copy = (from: string, to: string): void =>
+      cpSync(cluster.path(from), cluster.path(to), { recursive: true, filter: (file) => !/(lock|\.\w+)$/.test(file) });
+    const live = async (value: string): Promise<void> => {
+      await write('anna', value);
+      await isSavedAgain('anna');
+      await write('main', value);
+      await loseAllDisks();
+    };
+    await startAll(backup());
+    await createWithData('anna', 'bert');
+    await until(() => backupsOf('anna').length + backupsOf('bert').length === 2, 'the first backups');
+    await mainIsArchived();
+    await cluster.stop('n1');
+    cpSync(cluster.path('n1'), cluster.path('clone'), { recursive: true });
+    // Neither sees the other's objects, as in the time before a leader's check.
+    copy('archive', 'at-the-copy');
+    await startAll(options);
+    await live('original');
+    move('archive', 'of-the-original');
+    move('at-the-copy', 'archive');
+    move('clone', 'n1');
+    await startAll(options);
+    await node().deleteGroup('bert');
+    await until(() => archived(/-ended$/).length > 0, 'the end of the group');
+    await live('clone');
+    copy('of-the-original', 'archive');
+
+    const { said } = await raftctl('archive', 'verify', cluster.path('archive'));
+    const restoreAndRead = async (...flags: string[]): Promise<unknown[]> => {
+      await restore([cluster.path('archive'), ...flags]);
+      const found = [
+        await read('main'),
+        await read('anna'),
+        (await node().createGroup('bert')) && (await read('bert')),
+      ];
+      await loseAllDisks();
+      return found;
+    };
+    const states: unknown[] = [];
+    for (const [name] of said.matchAll(/[\w-]+@[\w-]+/g)) states.push(await restoreAndRead('--cluster', name));
+    expect(states, said).to.have.deep.members([
+      ['original', 'original', 'of bert'],
+      ['clone', 'clone', false],
+    ]);
+    const common = /restore to before (\d+)/.exec(said)?.[1] ?? '';
+    expect(await restoreAndRead('--before', common)).to.deep.equal(['', 'of anna', 'of bert']);
+  });
+
+  it('prunes no group while the history has a part that may be of a clone', async () => {
+    await startAll({ ...backup({ every: '200ms', keep: 2, logInterval: 1_000 }), groups: ['anna'] });
+    const [first = ''] = await until(() => backupsOf('anna').length > 0 && backupsOf('anna').sort(), 'a backup');
+    await until(() => !backupsOf('anna').includes(first), 'the pruning');
+    const [index, history = ''] = [node().raft.status().appliedIndex, first.split(path.sep)[1]];
+    const unknown = ['0'.repeat(16), index, Date.now(), 1, index].join('-');
+    writeFileSync(path.join(cluster.path('archive'), 'log', history, unknown), '?');
+    await isSavedAgain('anna');
+    const [newest] = backupsOf('anna').sort().reverse();
+    await until(() => backupsOf('anna').filter((name) => name > (newest ?? '')).length > 12, 'further backups');
+    expect(backupsOf('anna')).to.include(newest);
+  });
+
   it('refuses a file that is cut short, and nodes without the option groups', async () => {
     await startAll();
     await createWithData('anna');
     const file = await save();
-    expect(await succeeds('snapshot', 'info', file)).to.match(/other groups +1/);
+    expect(await succeeds('snapshot', 'save', file, '--force')).to.match(/bytes, 2 groups$/);
+    expect(await succeeds('snapshot', 'info', file)).to.match(/^groups +2$/m);
     expect((await raftctl('snapshot', 'save', '-', '--node', cluster.members['n1'] ?? '')).said).to.include(
       'group anna',
     );
@@ -254,7 +350,7 @@ describe('the backup of a cluster with groups', function () {
     expect((await raftctl('snapshot', 'info', short)).code).not.to.equal(0);
     await loseAllDisks();
     const starting = startAll({ bootstrap: 'manual', groups: undefined });
-    expect((await raftctl('init', '--from', short)).said).to.include('not a complete backup');
+    expect((await raftctl('init', '--from', short)).said).to.include('the file is not a complete backup');
     expect((await raftctl('init', '--from', file)).said).to.include('start each node with the option groups');
     await Promise.all([succeeds('init'), starting]);
   });

@@ -63,6 +63,22 @@ describe('fencing tokens after data was lost', function () {
     expect(tokens).to.deep.equal([...new Set(tokens)].sort((a, b) => a - b));
   });
 
+  it('of lock rise above a recovery that a directory or backup has missed, by one more restore', async () => {
+    const saveAs = (name: string) => () => run('lock', 'snapshot', 'save', nodes.path(name), '--endpoints', n1);
+    const restoring = (name: string): string[] => ['--restore', nodes.path(name)];
+    await grants('old', [], saveAs('first.backup'));
+    await grants('restored', restoring('first.backup'));
+    for (const into of ['recovered', 'recovered-again']) await recover('restored', into);
+    const highest = Math.max(...(await grants('recovered')));
+    for (const [name, flags] of [
+      ['recovered-again', []],
+      ['restored-again', restoring('first.backup')],
+    ] as const) {
+      await grants(name, [...flags], saveAs(`${name}.backup`));
+      expect(Math.min(...(await grants(`${name}-final`, restoring(`${name}.backup`))))).to.be.above(highest);
+    }
+  });
+
   it('are chosen by one of the members that have the option restore, also by one with a single transport', async () => {
     await (await startIn('old')).commands.add(5);
     await save('raftctl');
