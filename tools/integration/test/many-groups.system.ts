@@ -159,7 +159,7 @@ describe('the operation of nodes with many groups', function () {
     expect(await raftctl('snapshot', 'save', file, '--group', 'pair')).to.include({ code: 0 });
     expect((await raftctl('snapshot', 'info', file)).out).to.match(/group +pair/);
     expect(await raftctl('snapshot', 'save', cluster.path('all.snap'))).to.include({ code: 0, err: '' });
-    expect((await raftctl('snapshot', 'info', cluster.path('all.snap'))).out).to.match(/other groups +101/);
+    expect((await raftctl('snapshot', 'info', cluster.path('all.snap'))).out).to.match(/^groups +102$/m);
     expect((await raftctl('snapshot', 'save', cluster.path('none'), '--group', 'none')).code).not.to.equal(0);
   });
 
