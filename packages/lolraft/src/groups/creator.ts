@@ -28,7 +28,7 @@ export type Request =
   /** A call of `createGroup`. Its timeout does not end a survey, so that its error can name the missing node. */
   | ({ readonly type: 'call'; readonly surveySignal: AbortSignal } & Pick<CreateGroupOptions, 'members' | 'restore'>)
   /** The backup of the cluster has it. */
-  | { readonly type: 'restore'; readonly restore: string }
+  | { readonly type: 'restore'; readonly restore: string; readonly members: readonly string[] }
   /** The option `groups` names it. */
   | { readonly type: 'option' }
   /** A peer has sent a message for it. That never bootstraps a group. */
@@ -64,7 +64,8 @@ export class ReplicaCreator {
   /** Only one attempt for a group may run at a time. @throws {RaftError} or the error of the app's factory. */
   async attempt(id: GroupId, request: Request, signal: AbortSignal): Promise<Attempt> {
     const { host, replicas, attempts, reservations } = this.#deps;
-    const { members, surveySignal = signal } = request.type === 'call' ? request : {};
+    const { surveySignal = signal } = request.type === 'call' ? request : {};
+    const members = 'members' in request ? request.members : undefined;
     const restore = 'restore' in request ? request.restore : undefined;
     const isDeleted = (await reservations.deleted()).has(id);
     if (isDeleted || replicas.find(id) !== undefined || host.removedReplica(id) !== undefined) {
@@ -73,7 +74,7 @@ export class ReplicaCreator {
     }
     const release = await this.#takeTurn(signal);
     const main = mainMembership(host);
-    const ids = restore === undefined ? members : [host.id];
+    const ids = request.type === 'call' && restore !== undefined ? [host.id] : members;
     const description = JSON.stringify([main.index, ids && [...ids].sort(), restore !== undefined]);
     if (request.type !== 'message') attempts.set(id, description);
     try {

@@ -126,6 +126,7 @@ export class Groups {
       ),
       isStarting: () =>
         this.#running === undefined || this.#starting.size > 0 || deps.replicas.isStarting || gate.isRestoring,
+      isGroupDeleted: (id) => deps.reservations.isDeleted(id),
     };
   }
 
@@ -134,8 +135,8 @@ export class Groups {
     return this.#running?.client;
   }
 
-  restoreProblem(): string | undefined {
-    return this.#reportDeps.gate.problem();
+  get restore(): Pick<RestoreGate, 'problem' | 'severity'> {
+    return this.#reportDeps.gate;
   }
 
   /** For the continuous backup: see `GroupSource.names`. */
@@ -189,13 +190,17 @@ export class Groups {
     });
     this.#fetcher.begin(client);
     const { signal } = this.#closing;
+    const { gate } = this.#reportDeps;
     const restorer = new GroupRestorer({
       ...this.#deps,
       ...this.#reportDeps,
       client,
       signal,
       survey: (id) => creator.survey(id, signal),
-      create: (id, restore) => this.#repeat(id, { type: 'restore', restore }, signal, () => undefined),
+      create: (id, restore, members) =>
+        this.#repeat(id, { type: 'restore', restore, members }, signal, ({ reason }) =>
+          gate.obstacles.set(id, { text: reason, isDenied: false }),
+        ),
       leave: (id) => this.leave(id, undefined),
     });
     this.#running = { client, creator, restorer };

@@ -1,5 +1,5 @@
-import type { RestoreState } from '@lolraft/node/internal';
-import { DEFAULT_GROUP, type GroupId, type MembershipStatus, type RaftHost } from '@lolraft/raft-core';
+import type { BackupSummary, RestoreObstacle, RestoreState } from '@lolraft/node/internal';
+import { DEFAULT_GROUP, type GroupId, type MembershipStatus, type NodeStatus, type RaftHost } from '@lolraft/raft-core';
 import type { Reservations } from './reservations.js';
 import type { RestoreGate } from './restore-gate.js';
 
@@ -14,6 +14,8 @@ export interface Report {
   readonly state: 'unknown' | 'stored' | 'removed';
   /** Absent unless the replica is loaded. A blank one has no members. */
   readonly membership?: Membership | undefined;
+  /** Whether the replica knows a leader, and a committed configuration. Absent in older builds. */
+  readonly serves?: boolean | undefined;
   /** Describes the bootstrap that the node is attempting. */
   readonly attempt?: string | undefined;
   /** The stores that have reserved the name. */
@@ -26,6 +28,10 @@ export interface Report {
   readonly restore?: RestoreState | undefined;
   /** The number of groups that the node has yet to restore. */
   readonly unrestored?: number | undefined;
+  /** Only in the report on `main`, and if the node has the list of the restored backup. */
+  readonly backup?: BackupSummary | undefined;
+  /** Only in the report on `main`. */
+  readonly obstacle?: RestoreObstacle | undefined;
 }
 
 export function mainMembership(host: RaftHost): MembershipStatus {
@@ -45,23 +51,40 @@ export async function reportOf(deps: ReportDeps, id: GroupId): Promise<Report> {
   const { host, reservations, gate, fetcher, attempts } = deps;
   // This comes first, so that a report of a complete restore has the groups and names of the backup.
   const restore = await gate.state();
+  const ofRestore = id === DEFAULT_GROUP && restore !== undefined && { backup: gate.backup, obstacle: gate.obstacle };
   const lacksNamesOf = fetcher.missing;
   const reservedBy = await reservations.storesOf(id);
   const isDeleted = (await reservations.deleted()).has(id);
   const isRemoved = host.removedReplica(id) !== undefined;
   const isStored = host.listGroups().some((group) => group.id === id);
-  const membership = host.groups.get(id)?.status().membership;
+  const status = host.groups.get(id)?.status();
   return {
     node: host.id,
     store: host.storeId,
     mainIndex: mainMembership(host).index,
     state: isRemoved ? 'removed' : isStored ? 'stored' : 'unknown',
-    membership: membership && { index: membership.index, members: membership.members },
+    membership: status && membershipToReport(status),
+    serves: status !== undefined && serves(status),
     attempt: attempts.get(id),
     reservedBy,
     isDeleted,
     lacksNamesOf,
     restore,
     unrestored: gate.unrestored.size,
+    ...ofRestore,
   };
+}
+
+function serves({ leader, failure, membership }: NodeStatus): boolean {
+  return leader !== undefined && failure === undefined && membership.index > 0 && membership.committed;
+}
+
+/**
+ * A member that finds its store in a bootstrap record begins an empty replica from that record (see `decide.ts`). Such
+ * replicas could elect one of them. So the record of a restored group is reported without its stores, and the other
+ * members begin blank, whatever their build.
+ */
+function membershipToReport({ membership: { index, members }, snapshotIndex }: NodeStatus): Membership {
+  const isRestoredRecord = index === 0 && snapshotIndex > 0;
+  return { index, members: isRestoredRecord ? members.map((member) => ({ ...member, store: undefined })) : members };
 }

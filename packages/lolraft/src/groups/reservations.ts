@@ -73,6 +73,11 @@ export class Reservations {
     return this.#deleted;
   }
 
+  /** False until the marks are loaded. */
+  isDeleted(id: GroupId): boolean {
+    return this.#deleted.has(id);
+  }
+
   /** All names with a reservation or a mark. A creation that has failed also leaves a reservation. */
   async names(): Promise<GroupId[]> {
     await this.#load();

@@ -1,5 +1,12 @@
 // What this node knows of the restore of its cluster. `staged-groups.ts` of the package node has the rules.
-import { isRestoreComplete, type RestoreRecord, type RestoreState, type StagedGroups } from '@lolraft/node/internal';
+import {
+  type BackupSummary,
+  isRestoreComplete,
+  type RestoreObstacle,
+  type RestoreRecord,
+  type RestoreState,
+  type StagedGroups,
+} from '@lolraft/node/internal';
 import { groupsText } from '@lolraft/raft-client/internal';
 import { type GroupId, RESTORE_GAP } from '@lolraft/raft-core';
 
@@ -12,6 +19,9 @@ export const STILL_RESTORING = 'the cluster is still restoring its groups';
 const ADVICE =
   'so no group begins empty. Restore each by createGroup with restore, and then run "raftctl complete-restore"';
 export const MAY_LACK_GROUPS = `the cluster began with a backup that may lack groups, ${ADVICE}`;
+
+const BEGIN_AGAIN =
+  'if that lasts, begin it again with empty directories on all nodes. "raftctl complete-restore" lists what is missing';
 
 export const isRestoring = (reports: readonly Report[]): boolean =>
   reports.some(({ restore }) => restore === 'pending');
@@ -26,6 +36,8 @@ export class RestoreGate {
   seen: 'restoring' | 'nothing' | undefined;
   /** The groups that this node has yet to restore. */
   readonly unrestored = new Set<GroupId>();
+  /** Why the last step for a group has not succeeded. That of `main` holds back all groups. */
+  readonly obstacles = new Map<GroupId, RestoreObstacle>();
   readonly #staged: StagedGroups;
   readonly #mainIndex: () => number;
   #record: RestoreRecord | undefined;
@@ -48,6 +60,30 @@ export class RestoreGate {
   get isRestoring(): boolean {
     const state = this.isRestored === false ? undefined : this.#record?.state;
     return state === 'pending' || (state === 'unknown' && this.isRestored === true && this.seen !== 'nothing');
+  }
+
+  /** The groups of the backup that do not serve, although no node has their files any more. */
+  get lost(): readonly GroupId[] {
+    return (this.#record?.state === 'partial' && this.#record.lost) || [];
+  }
+
+  /** Undefined unless this node has the list of the backup's groups. */
+  get backup(): BackupSummary | undefined {
+    const { contents, lost } = this.#record ?? {};
+    return contents && { saved: contents.saved.length, missing: contents.missing, lost };
+  }
+
+  /** A lack of rights comes first, because it does not end by itself. */
+  get obstacle(): RestoreObstacle | undefined {
+    const all = [...this.obstacles.values()];
+    return this.#record?.state === 'complete' ? undefined : (all.find(({ isDenied }) => isDenied) ?? all[0]);
+  }
+
+  /** That of `problem`: an error while groups that the backup has are expected. */
+  get severity(): 'error' | 'warning' {
+    const { state, contents } = this.#record ?? {};
+    const isExpecting = state === 'partial' ? this.lost.length > 0 : (contents?.saved.length ?? 0) > 0;
+    return isExpecting ? 'error' : 'warning';
   }
 
   /** @throws {CorruptionError} */
@@ -76,7 +112,15 @@ export class RestoreGate {
   /** Undefined unless the restore of the cluster is unfinished, or may lack groups. */
   problem(): string | undefined {
     const { state, contents } = (this.isRestored === true && this.#record) || {};
-    if (state === 'pending') return `${STILL_RESTORING}: ${this.unrestored.size} are left. Read the log if that lasts`;
+    const cause = this.obstacle === undefined ? '' : `, and ${this.obstacle.text}`;
+    if (state === 'pending') return `${STILL_RESTORING}: ${this.unrestored.size} are left${cause}`;
+    // While a node with the files responds, that node reports the problem.
+    if (state === 'unknown' && contents !== undefined && contents.saved.length > 0)
+      return this.seen === 'restoring'
+        ? undefined
+        : `the restore of ${groupsText(contents.saved)} is not confirmed${cause}`;
+    if (state === 'partial' && this.lost.length > 0)
+      return `the restore lacks ${groupsText(this.lost)}: ${BEGIN_AGAIN}`;
     if (state === 'partial' && contents?.listsAll === true)
       return `the restored archive had no backup of ${groupsText(contents.missing)}, ${ADVICE}`;
     return state === 'partial' || (state === 'unknown' && this.seen === 'nothing') ? MAY_LACK_GROUPS : undefined;

@@ -3,6 +3,7 @@ import type { RaftClient } from '@lolraft/raft-client';
 import { GROUPS_SERVICE } from '@lolraft/raft-client/internal';
 import { type GroupId, groupId, type MountedService, UnavailableError } from '@lolraft/raft-core';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import type { GroupsContents } from '@lolraft/raft-core/internal';
 import { checkGroupName } from './names.js';
 import { deletionMarkOf, isDeletionMark, parseReservation, type Reservation, reservationOf } from './reservations.js';
 import { mainMembership, type Report, type ReportDeps, reportOf } from './report.js';
@@ -12,6 +13,7 @@ const RESERVE = 'Reserve';
 const LIST = 'ListReservations';
 const DELETE = 'Delete';
 const COMPLETE_RESTORE = 'CompleteRestore';
+const LIST_BACKUP = 'ListBackup';
 const COUNT_DELETIONS = 'CountDeletions';
 /** Above the length of each valid request, so that a longer one is refused without being quoted in full. */
 const MAX_REQUEST_BYTES = 160;
@@ -32,7 +34,7 @@ export function groupsService(
   end: (id: GroupId) => Promise<void>,
   completeRestore: () => Promise<void>,
 ): MountedService {
-  const { host, reservations } = deps;
+  const { host, reservations, gate } = deps;
   const requireOwn = (store: string): void => {
     if (store !== host.storeId)
       throw new UnavailableError(`${host.id} has another store than the caller expects`, 'not_applied');
@@ -65,6 +67,12 @@ export function groupsService(
       return null;
     }),
     [COMPLETE_RESTORE]: method('admin', () => completeRestore().then(() => null)),
+    [LIST_BACKUP]: method('read', async (store) => {
+      requireOwn(store);
+      const contents = (await gate.read())?.contents;
+      if (contents === undefined) throw new UnavailableError(`${host.id} knows of no restored backup`, 'not_applied');
+      return contents;
+    }),
     [COUNT_DELETIONS]: method('read', async (store) => {
       requireOwn(store);
       return (await reservations.deleted()).size;
@@ -101,6 +109,11 @@ export async function requestDeletion(client: Client, node: Target, id: GroupId,
 /** The number of marks that a node has. @throws {RaftError} */
 export function countDeletions(client: Client, node: Target, signal: AbortSignal): Promise<number> {
   return call<number>(client, node.address, COUNT_DELETIONS, node.store, signal);
+}
+
+/** The groups of the backup with which the cluster began. @throws {RaftError} */
+export function fetchBackupContents(client: Client, node: Target, signal: AbortSignal): Promise<GroupsContents> {
+  return call<GroupsContents>(client, node.address, LIST_BACKUP, node.store, signal);
 }
 
 async function call<T>(client: Client, node: string, method: string, request: string, signal: AbortSignal): Promise<T> {

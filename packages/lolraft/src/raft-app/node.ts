@@ -135,7 +135,15 @@ export async function startRaftApp<C, R, Q, A>(
     ...(options.groups !== undefined && {
       stagedGroups: openStagedGroups(folders, openGroupApp),
       otherGroups: { client: () => groups?.client, names: async () => (await groups?.describeAll()) ?? new Map() },
-      notes: [{ name: 'groupRestore', problem: () => groups?.restoreProblem() }],
+      notes: [
+        {
+          name: 'groupRestore',
+          problem: () => groups?.restore.problem(),
+          get severity() {
+            return groups?.restore.severity;
+          },
+        },
+      ],
     }),
     services(host) {
       if (options.groups === undefined) return [];

@@ -4,9 +4,11 @@
  * 1. The node that gets a backup stores each group durably, and then its state, before `main` exists. So a cluster
  *    that serves has the data of all its groups, whatever crashes.
  * 2. Every other node that begins empty stores `unknown`, before it joins. So the loss of the first node's disk does
- *    not look like a complete restore.
+ *    not look like a complete restore. It copies the list of the groups before any is restored.
  * 3. In a restored cluster, no group begins empty while a node is `pending` or `partial`, or while all are `unknown`.
  * 4. A node without a state began under an older build, or is in a cluster that was not restored.
+ *
+ * `restorer.ts` of the package lolraft has the rules for the groups themselves.
  */
 import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -23,13 +25,15 @@ const FOLDER = 'restored-groups';
 const RECORD = 'restore.json';
 const STATES = ['unknown', 'pending', 'partial', 'complete'] as const;
 
-/** `pending`: this node has groups to restore. `partial`: the backup may lack groups, so the operator must decide. */
+/** `pending`: this node has groups to restore. `partial`: groups may be missing, so the operator must decide. */
 export type RestoreState = (typeof STATES)[number];
 
 export interface RestoreRecord {
   readonly state: RestoreState;
-  /** At a node that got the backup. */
+  /** Of the backup. Absent until a node that did not get it has copied this. */
   readonly contents?: GroupsContents | undefined;
+  /** The saved groups that no node has seen serve. In a complete restore, the operator has given them up. */
+  readonly lost?: readonly GroupId[] | undefined;
 }
 
 export const ONLY_MAIN: GroupsContents = { saved: [], ended: [], missing: [], listsAll: false };

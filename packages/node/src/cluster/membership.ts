@@ -1,6 +1,7 @@
 import { DEFAULT_GROUP, type GroupId, type RaftHost } from '@lolraft/raft-core';
 import { isBootstrapRecord, type Membership, type StartRule } from '@lolraft/raft-core/internal';
 import { type Log, notice } from '../log/log.js';
+import { isManagedGroup } from './managed-groups.js';
 
 export type { Membership };
 
@@ -28,7 +29,7 @@ export function logWaiting(
   if (isBootstrapRecord(members)) return;
   const others = join ?? members.filter(({ id }) => id !== host.id).map(({ address }) => address);
   for (const { id: member, group, membership } of host.status()) {
-    if (membership.members.length > 0) continue;
+    if (membership.members.length > 0 || isManagedGroup(host, group)) continue;
     const groupFlag = group === DEFAULT_GROUP ? '' : ` --group ${group}`;
     const command = `raftctl add ${member} ${host.address}${groupFlag} --endpoints ${others.join() || 'ADDRESS'}`;
     const renewal = autoRenew ? 'the leader renews it in a few seconds' : `raftctl renew ${member}${groupFlag}`;

@@ -15,13 +15,16 @@ import {
   byHand,
   compareNames,
   diagnose,
+  type Diagnosis,
   GROUPS_SERVICE,
   type StatusSource,
   surveyGroups,
   unknownOf,
+  warningOf,
   withLeftovers,
 } from '@lolraft/raft-client/internal';
 import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
+import { isManagedGroup } from '../cluster/managed-groups.js';
 import { groupReport, groupsReport } from './group-report.js';
 
 /** How a node requests the status of the other members. With an access policy, it needs the role `read`. */
@@ -61,9 +64,20 @@ export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusS
     const [first] = found;
     if (first === undefined) return { problems: [NO_GROUP], summary: [], members: [] };
     if (found.length + stopped.length === 1) return groupReport(first.own, first.survey);
-    const diagnoses = found.map(({ own, survey }) => diagnose(survey.answers, own));
+    const diagnoses = found.map(({ own, survey }) => {
+      const diagnosis = diagnose(survey.answers, own);
+      return own.membership.members.length === 0 && isManagedGroup(host, own.group)
+        ? ofNewReplica(diagnosis, own)
+        : diagnosis;
+    });
     return groupsReport(await withLeftovers(diagnoses, (...request) => peers.report(...request)), stopped);
   };
+}
+
+function ofNewReplica(diagnosis: Diagnosis, { id, group }: NodeStatus): Diagnosis {
+  const advice = byHand('the leader sends it. If this lasts, see "raftctl status"');
+  const waiting = warningOf('waiting', `${id} waits for its data`, advice, { subject: id, groups: [group] });
+  return { ...diagnosis, problems: diagnosis.problems.map((each) => (each.kind === 'notMember' ? waiting : each)) };
 }
 
 const rank = (group: GroupId): number => (group === DEFAULT_GROUP ? 0 : 1);

@@ -1,5 +1,5 @@
 import type { ErrorCode, RaftError } from '@lolraft/raft-core';
-import { backoff, SlowDialError } from '@lolraft/raft-core/client/internal';
+import { backoff, hasReason, SlowDialError } from '@lolraft/raft-core/client/internal';
 import type { AddressBook } from '../leader/address-book.js';
 import type { Call, AttemptCallback } from './call.js';
 import { asRaftError, type Link } from '../connections/link.js';
@@ -95,7 +95,8 @@ export class NodeCalls {
       if (link !== undefined) onResponse?.(link);
       return;
     }
-    if (!HOST_SPECIFIC_ERRORS.has(error.code) && decide(error, call.repeatable) === 'fail') {
+    const isFinal = !HOST_SPECIFIC_ERRORS.has(error.code) && decide(error, call.repeatable) === 'fail';
+    if (isFinal || hasReason(error, 'GROUP_DELETED')) {
       call.reject(error);
       return;
     }

@@ -1,5 +1,11 @@
 import type { Clock, GroupId, NodeStatus, RaftError, SessionRequest, StatusRequest, Timer } from '@lolraft/raft-core';
-import { type EarlyCall, IdentityMismatchError, UnavailableError, backoff } from '@lolraft/raft-core/client/internal';
+import {
+  type EarlyCall,
+  IdentityMismatchError,
+  UnavailableError,
+  backoff,
+  hasReason,
+} from '@lolraft/raft-core/client/internal';
 import type { AddressBook } from './address-book.js';
 import type { BackoffOptions } from '../options.js';
 import { asRaftError, type Link } from '../connections/link.js';
@@ -41,7 +47,7 @@ export interface LeaderSearchOptions {
   readonly onFound: () => void;
   /** Calls have waited for a leader for some time. Called again in each round. */
   readonly onLeaderless: () => void;
-  /** Called when all known addresses have failed with errors that a retry cannot fix. */
+  /** Called when all known addresses have failed with errors that a retry cannot fix, or the group is deleted. */
   readonly onPermanentFailure: (error: RaftError) => void;
 }
 
@@ -259,6 +265,11 @@ export class LeaderSearch {
     if (error.code === 'GROUP_NOT_FOUND' || decide(error, true) === 'fail') this.#permanentErrors.set(address, error);
     else this.#permanentErrors.delete(address);
     const { addresses, onPermanentFailure } = this.#options;
+    // One node's word is enough, because a deletion is never taken back. Another node may be down for long.
+    if (!this.#stopped && this.leader === undefined && hasReason(error, 'GROUP_DELETED')) {
+      onPermanentFailure(error);
+      return;
+    }
     if (this.#stopped || !addresses.all.every((one) => this.#permanentErrors.has(one))) return;
     addresses.findMore((hasMore) => {
       if (!hasMore && this.leader === undefined) onPermanentFailure(error);

@@ -23,6 +23,7 @@ export type AnyReason =
   | Reason
   | 'NOT_LOST'
   | 'OTHER_GROUPS'
+  | 'GROUP_DELETED'
   | 'UNKNOWN_CHANGE'
   | 'ACCESS_DENIED'
   | 'NO_CLUSTER'

@@ -1,3 +1,4 @@
+import type { GroupId } from '../model/ids.js';
 import type {
   DuplexDescription,
   MethodDescription,
@@ -72,6 +73,8 @@ export interface MountedService extends ServiceDescription {
    * group fails with `UNAVAILABLE`.
    */
   readonly isStarting?: () => boolean;
+  /** @internal Whether a group has ended on all hosts, so that its clients need not search for it on others. */
+  readonly isGroupDeleted?: (group: GroupId) => boolean;
 }
 
 /** Services, or a factory that builds them from their host or node before any call arrives. */

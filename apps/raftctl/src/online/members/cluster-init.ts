@@ -38,6 +38,8 @@ export interface InitResult {
   readonly restored: boolean;
   /** Whether an earlier run has created the cluster, from the backup that this one was given. */
   readonly repeated?: true;
+  /** The number of restored groups beside `main`. Undefined unless the nodes have the option `groups`. */
+  readonly groups?: number | undefined;
   /** Undefined if the cluster is created, but the timeout came before its first election. */
   readonly leader: string | undefined;
   readonly members: readonly string[];

@@ -85,8 +85,8 @@ export class ClusterRestore {
       for (const text of result.warnings) this.#call.terminal.note(`raftctl: warning: ${text}`);
       this.#note(created ? 'the members load the backup' : 'an earlier run has begun this restore');
       const leader = await this.#awaitServing(address, result);
-      await awaitGroups(this.#call, address, this.#deadline);
-      const cluster = { clusterId: result.clusterId, created: true, restored: true, leader, members };
+      const groups = await awaitGroups(this.#call, address, this.#deadline);
+      const cluster = { clusterId: result.clusterId, created: true, restored: true, leader, members, groups };
       return created ? cluster : { ...cluster, created: false, repeated: true };
     } finally {
       this.#call.terminal.progress(undefined);

@@ -1,6 +1,6 @@
 // The groups other than `main` in a restore: the wait of `init --from`, and the command `complete-restore`.
 import { EXIT } from '@lolraft/cli';
-import { GROUPS_SERVICE } from '@lolraft/raft-client/internal';
+import { GROUPS_SERVICE, groupsText } from '@lolraft/raft-client/internal';
 import {
   DeadlineExceededError,
   DEFAULT_GROUP,
@@ -11,15 +11,20 @@ import {
 import { Command } from 'commander';
 import type { Calls, OnlineCall } from '../../command.js';
 import { hasGroupsOption } from './all-groups.js';
-import { awaitServing } from './serving-wait.js';
+import { awaitServing, type Round } from './serving-wait.js';
 
 /** Milliseconds for which the wait goes on while no group is finished. One may be large. */
 const IDLE_TIMEOUT = 600_000;
 
+/** Milliseconds for which a group that no node restores any more may still begin to serve, as by an election. */
+const LOST_TIMEOUT = 10_000;
+const BEGIN_AGAIN = 'Begin again: stop all nodes, start them with empty directories, and repeat this command';
+
 const HELP = `
 A backup of 0.4.0, or one with --group, has only one group. After its restore, createGroup makes no empty group, because
 that would take the name that the group's own backup needs. First restore the other groups, and then run this command.
-It needs all nodes, and is safe to repeat. See docs/reference/groups.md#backups.
+It names what is still missing, which it gives up once you confirm. It needs all nodes, and is safe to repeat.
+See docs/reference/groups.md#backups.
 `;
 
 const PARTIAL =
@@ -35,62 +40,121 @@ export async function runsGroups({ client }: OnlineCall): Promise<boolean> {
   return await hasGroupsOption(main, await main.upToDateNode());
 }
 
+/** The state of a restore, by the reports of all nodes. */
+interface GroupsRound extends Round {
+  readonly isPartial?: boolean;
+  /** The number of the backup's groups beside `main`. */
+  readonly saved?: number | undefined;
+  /** Those that do not serve, although no node restores them any more. */
+  readonly lost?: readonly string[];
+}
+
+/** The cluster exists, and no repetition of the command helps by itself. */
+function incomplete(text: string): RaftError {
+  return new RaftError('UNAVAILABLE', `the restore is incomplete: ${text}`, { outcome: 'unknown', retryable: false });
+}
+
+/** @throws {RaftError} if the restore cannot end by itself. */
+async function surveyRestore({ client }: OnlineCall): Promise<GroupsRound> {
+  const { GroupCensus, isRestoreComplete } = await census();
+  const round = { isDone: false, members: [] };
+  let nodes, restore;
+  try {
+    nodes = await GroupCensus.open(client);
+    restore = await nodes.restoreProgress();
+  } catch (error) {
+    if (!(error instanceof RaftError && (error.retryable || error.code === 'DEADLINE_EXCEEDED'))) throw error;
+    return { ...round, progress: 'the group main has no leader' };
+  }
+  const { states, unrestored, backup, obstacles } = restore;
+  const denial = obstacles.find(({ isDenied }) => isDenied);
+  if (denial !== undefined) throw incomplete(denial.text);
+  const cause = nodes.silent.length > 0 ? `${nodes.silent.join(', ')} must run with the option groups` : undefined;
+  if (cause === undefined && backup === undefined && states.every((state) => state === 'unknown'))
+    throw incomplete(`the node with the backup has lost its directory, and only main is restored. ${BEGIN_AGAIN}`);
+  if (cause !== undefined || states.includes('pending') || states.includes('unknown')) {
+    const left = unrestored > 0 ? `${unrestored} groups are left` : undefined;
+    return { ...round, progress: [left, cause ?? obstacles[0]?.text].filter(Boolean).join(', and ') || undefined };
+  }
+  const lost = backup?.lost ?? [];
+  const isPartial = !isRestoreComplete(states);
+  // In a complete restore, the operator has given them up.
+  if (lost.length > 0) return { ...round, isDone: !isPartial, lost, progress: `the restore lacks ${groupsText(lost)}` };
+  // A node that has met a group during an election has yet to check it again.
+  if (isPartial && states.includes('complete'))
+    return { ...round, progress: 'a node has yet to record the end. If that lasts, run "raftctl complete-restore"' };
+  return { ...round, isDone: true, isPartial, saved: backup?.saved };
+}
+
 /**
  * Resolves once all groups of the backup serve with all their members, and all nodes know that.
  * @param node the one that has got the backup.
  * @param deadline a value of `performance.now()`.
+ * @returns the number of those groups, without `main`. Undefined if the nodes do not know it.
  * @throws {RaftError}
  */
-export async function awaitGroups(call: OnlineCall, node: string, deadline: number): Promise<void> {
+export async function awaitGroups(call: OnlineCall, node: string, deadline: number): Promise<number | undefined> {
   const { client, terminal } = call;
   const hasGroups = await hasGroupsOption(client, node).catch((cause: unknown) => {
     if (!(cause instanceof RaftError)) throw cause;
     const text = `the cluster is restored, but ${node} does not say whether groups are left: see "raftctl status"`;
     throw new UnavailableError(text, 'unknown', cause);
   });
-  if (!hasGroups) return;
-  const { GroupCensus, isRestoreComplete } = await census();
-  const { isDone, isPartial, progress } = await awaitServing(
-    terminal,
-    { idleTimeout: IDLE_TIMEOUT, deadline },
-    async () => {
-      try {
-        const nodes = await GroupCensus.open(client);
-        const { states, unrestored } = await nodes.restoreProgress();
-        const isComplete = isRestoreComplete(states);
-        const hasEnded = isComplete ? !states.includes('unknown') : !states.includes('pending');
-        const silent =
-          nodes.silent.length === 0 ? '' : `, and ${nodes.silent.join(', ')} must run with the option groups`;
-        const left = unrestored === 0 && silent === '' ? undefined : `${unrestored} groups are left${silent}`;
-        return { isDone: hasEnded && silent === '', isPartial: !isComplete, members: [], progress: left };
-      } catch (error) {
-        if (!(error instanceof RaftError && (error.retryable || error.code === 'DEADLINE_EXCEEDED'))) throw error;
-        return { isDone: false, isPartial: false, members: [], progress: 'the group main has no leader' };
-      }
-    },
-  );
+  if (!hasGroups) return undefined;
+  let unchanged = { lost: 0, since: 0 };
+  const last = await awaitServing(terminal, { idleTimeout: IDLE_TIMEOUT, deadline }, async () => {
+    const round = await surveyRestore(call);
+    const lost = round.lost?.length ?? 0;
+    if (lost !== unchanged.lost) unchanged = { lost, since: performance.now() };
+    return lost > 0 && performance.now() - unchanged.since >= LOST_TIMEOUT ? { ...round, isDone: true } : round;
+  });
+  const { isDone, isPartial, saved, lost, progress } = last;
+  if (lost !== undefined) {
+    terminal.note(`raftctl: missing groups: ${lost.join(', ')}`);
+    throw incomplete(`it lacks ${groupsText(lost)}, and no node has the backup any more. ${BEGIN_AGAIN}`);
+  }
   if (!isDone)
     throw new DeadlineExceededError(
       'unknown',
       `the group main is restored, but not yet all others (${progress ?? 'the nodes record the end'}). The nodes go ` +
         'on by themselves: keep their directories, and see "raftctl status" and their logs',
     );
-  if (isPartial) terminal.note(PARTIAL);
+  if (isPartial === true) terminal.note(PARTIAL);
+  return saved;
 }
 
-async function completeRestore(call: OnlineCall): Promise<number> {
+type CompleteCall = OnlineCall<{ readonly yes?: true }>;
+
+/** @param names The groups that are known to be missing. @throws {InvalidArgumentError} if it cannot prompt. */
+async function confirmGivingUp(call: CompleteCall, names: readonly string[]): Promise<boolean> {
+  const what = names.length > 0 ? `these groups: ${names.join(', ')}` : 'each group that is not restored by now';
+  call.terminal.note(`raftctl: this gives up the data of ${what}`);
+  return call.options.yes === true || (await call.confirm('go on? [y/N] ', '--yes'));
+}
+
+async function completeRestore(call: CompleteCall): Promise<number> {
   if (!(await runsGroups(call)))
     throw new InvalidArgumentError('these nodes run without the option groups, so their restore needs no such step');
   const main = call.client.group(DEFAULT_GROUP);
-  const nodes = await (await census()).GroupCensus.open(main);
-  const { states } = await nodes.restoreProgress();
+  const { GroupCensus, isRestoreComplete } = await census();
+  const nodes = await GroupCensus.open(main);
+  const { states, backup } = await nodes.restoreProgress();
   if (nodes.silent.length > 0)
     throw new UnavailableError(
       `${nodes.silent.join(', ')} must run with the option groups, or be removed`,
       'not_applied',
     );
-  if (states.includes('pending'))
+  if (states.includes('pending') || (backup !== undefined && backup.lost === undefined))
     throw new UnavailableError('the cluster is still restoring its groups: see "raftctl status"', 'not_applied');
+  const givenUp: string[] = [];
+  if (!isRestoreComplete(states)) {
+    givenUp.push(...(backup?.lost ?? []));
+    for (const id of backup?.missing ?? []) if ((await nodes.fateOf(id)) !== 'stored') givenUp.push(id);
+    if (!(await confirmGivingUp(call, givenUp))) {
+      call.terminal.note('raftctl: nothing was changed');
+      return EXIT.failed;
+    }
+  }
   for (const { address } of (await main.status()).membership.members)
     await main
       .call(GROUPS_SERVICE.name, 'CompleteRestore', new Uint8Array(), { node: address, idempotent: true })
@@ -100,14 +164,15 @@ async function completeRestore(call: OnlineCall): Promise<number> {
       });
   call.show(
     () => 'the restore is complete: createGroup makes empty groups',
-    () => ({ complete: true }),
+    () => ({ complete: true, givenUp }),
   );
   return EXIT.ok;
 }
 
 export function completeRestoreCommand(calls: Calls): Command {
   return new Command('complete-restore')
-    .description('after a restore that may lack groups: let createGroup make empty ones')
+    .description('after a restore that may lack groups: give them up, and let createGroup make empty ones')
+    .option('--yes', 'do not ask for confirmation')
     .addHelpText('after', HELP)
     .action(calls.online(completeRestore));
 }

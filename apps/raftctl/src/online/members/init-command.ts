@@ -36,12 +36,13 @@ Never run it from a start script: after a loss of all directories it would creat
 nodes find a backup of theirs in their archive.
 `;
 
-function linesOf({ clusterId, created, restored, repeated, leader, members }: InitResult): string[] {
+function linesOf({ clusterId, created, restored, repeated, leader, members, groups = 0 }: InitResult): string[] {
   const state = created || repeated ? `is created${restored ? ' from a backup' : ''}` : 'exists already';
   const lead = leader === undefined ? 'no leader is known yet: see "raftctl status"' : `${leader} leads`;
   const line = `cluster ${clusterId} ${state}: ${members.join(', ')}; ${lead}`;
-  if (created || !restored) return [line];
-  if (repeated) return [line, 'an earlier run has restored it, and any writes since then are kept'];
+  const ofGroups = groups === 0 ? [] : [`${groups} ${groups === 1 ? 'group is' : 'groups are'} restored beside main`];
+  if (created || !restored) return [line, ...ofGroups];
+  if (repeated) return [line, ...ofGroups, 'an earlier run has restored it, and any writes since then are kept'];
   return [
     line,
     'it began with a backup earlier, and nothing was restored now. To restore again, start every member with an ' +

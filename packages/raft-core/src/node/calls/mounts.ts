@@ -2,10 +2,13 @@ import { linkSignal } from '../../internal/abort.js';
 import {
   AbortedError,
   ClosedError,
+  GroupNotFoundError,
   InvalidArgumentError,
   MethodNotFoundError,
   OverloadedError,
 } from '../../model/errors.js';
+import type { GroupId } from '../../model/ids.js';
+import { because } from '../../model/reason.js';
 import { checkServices, findDuplex, findMethod } from '../../model/service-description.js';
 import type {
   InvokeDuplexRequest,
@@ -48,6 +51,18 @@ export class Mounts {
   /** See `MountedService.isStarting`. Once false, it stays false. */
   get isStarting(): boolean {
     return (this.#isStarting &&= this.services.some((service) => service.isStarting?.() === true));
+  }
+
+  /** Looks up a group. If it is missing because it is deleted, the error says so. */
+  findGroup<T>(find: (id: GroupId) => T, id: GroupId): T {
+    try {
+      return find(id);
+    } catch (error) {
+      const isMissing = error instanceof GroupNotFoundError;
+      if (!isMissing || !this.services.some((service) => service.isGroupDeleted?.(id) === true)) throw error;
+      error.message = `group ${id} is deleted`;
+      throw because('GROUP_DELETED', error);
+    }
   }
 
   async call(request: InvokeRequest, context: CallContext): Promise<InvokeResponse> {

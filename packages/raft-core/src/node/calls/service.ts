@@ -66,8 +66,8 @@ export class Service {
     this.#groups = groups;
     this.#condition = condition;
     this.#mounts = mounts;
-    this.#group = group;
-    this.#driver = driver;
+    this.#group = (id) => mounts().findGroup(group, id);
+    this.#driver = (id) => mounts().findGroup(driver, id);
     this.#events = events;
     this.#clock = clock;
     this.#isClosed = isClosed;

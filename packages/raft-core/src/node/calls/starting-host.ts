@@ -1,10 +1,12 @@
 import { RaftError, UnavailableError } from '../../model/errors.js';
+import { hasReason } from '../../model/failure.js';
 import { because } from '../../model/reason.js';
 import type { ResponseEnd } from '../../ports/transport.js';
 
 /** A starting host may be about to create the group. Clients retry `UNAVAILABLE`, but not `GROUP_NOT_FOUND`. */
 function asRetryable<E>(error: E): E | UnavailableError {
-  const lacksGroup = error instanceof RaftError && error.code === 'GROUP_NOT_FOUND';
+  const lacksGroup =
+    error instanceof RaftError && error.code === 'GROUP_NOT_FOUND' && !hasReason(error, 'GROUP_DELETED');
   return lacksGroup ? because('STARTING', new UnavailableError('the host is starting', 'not_applied')) : error;
 }
 
