@@ -197,10 +197,14 @@ export class Groups {
       client,
       signal,
       survey: (id) => creator.survey(id, signal),
-      create: (id, restore, members) =>
-        this.#repeat(id, { type: 'restore', restore, members }, signal, ({ reason }) =>
-          gate.obstacles.set(id, { text: reason, isDenied: false }),
-        ),
+      create: (id, restore, members) => {
+        // A short wait is normal, as for the calls of `createGroup` on other nodes.
+        const reportAt = this.#clock.now() + WARNING_DELAY;
+        return this.#repeat(id, { type: 'restore', restore, members }, signal, ({ reason }) => {
+          if (this.#clock.now() < reportAt) return;
+          gate.obstacles.set(id, { text: `group ${id} waits, because ${reason}`, isDenied: false });
+        });
+      },
       leave: (id) => this.leave(id, undefined),
     });
     this.#running = { client, creator, restorer };
