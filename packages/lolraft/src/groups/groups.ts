@@ -126,6 +126,7 @@ export class Groups {
       ),
       isStarting: () =>
         this.#running === undefined || this.#starting.size > 0 || deps.replicas.isStarting || gate.isRestoring,
+      isGroupDeleted: (id) => deps.reservations.isDeleted(id),
     };
   }
 
@@ -134,8 +135,8 @@ export class Groups {
     return this.#running?.client;
   }
 
-  restoreProblem(): string | undefined {
-    return this.#reportDeps.gate.problem();
+  get restore(): Pick<RestoreGate, 'problem' | 'severity'> {
+    return this.#reportDeps.gate;
   }
 
   /** For the continuous backup: see `GroupSource.names`. */
@@ -189,13 +190,21 @@ export class Groups {
     });
     this.#fetcher.begin(client);
     const { signal } = this.#closing;
+    const { gate } = this.#reportDeps;
     const restorer = new GroupRestorer({
       ...this.#deps,
       ...this.#reportDeps,
       client,
       signal,
       survey: (id) => creator.survey(id, signal),
-      create: (id, restore) => this.#repeat(id, { type: 'restore', restore }, signal, () => undefined),
+      create: (id, restore, members) => {
+        // A short wait is normal, as for the calls of `createGroup` on other nodes.
+        const reportAt = this.#clock.now() + WARNING_DELAY;
+        return this.#repeat(id, { type: 'restore', restore, members }, signal, ({ reason }) => {
+          if (this.#clock.now() < reportAt) return;
+          gate.obstacles.set(id, { text: `group ${id} waits, because ${reason}`, isDenied: false });
+        });
+      },
       leave: (id) => this.leave(id, undefined),
     });
     this.#running = { client, creator, restorer };
