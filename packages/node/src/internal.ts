@@ -56,7 +56,7 @@ export { probeHealth, type HealthProbeTls } from './health/probe.js';
 export { isPassed } from './health/check.js';
 export { findClusterPoint } from './archive/group-restore.js';
 export { listGroups as listArchivedGroups } from './archive/group-parts.js';
-export { GroupCensus, isRestoreComplete } from './backup/group-census.js';
+export { type BackupSummary, GroupCensus, isRestoreComplete, type RestoreObstacle } from './backup/group-census.js';
 export { saveGroups } from './backup/save-groups.js';
 export {
   hasAllGroups,

@@ -231,7 +231,7 @@ describe('the backup of a cluster with groups', function () {
     expect(said).to.include('no backup of group bad').and.to.include('complete-restore');
     const [refused] = await Promise.allSettled([node().createGroup('bad', { timeout: 300 })]);
     expect(refused).to.nested.include({ 'reason.code': 'UNAVAILABLE' });
-    await succeeds('complete-restore');
+    await succeeds('complete-restore', '--yes');
     expect(await node().createGroup('bad')).to.equal(true);
   });
 

@@ -42,6 +42,11 @@ export async function findClusterPoint(
   }
   const backups = [...saved.values()];
   const oldest = backups.reduce((min, { date }) => Math.min(min, date), Infinity);
+  if (saved.size > 0)
+    warn(
+      `only main has its log in the archive, so the writes to ${groupsText([...saved.keys()])} after their last ` +
+        `backups are not restored. The oldest of these backups is of ${new Date(oldest).toISOString()}`,
+    );
   const others =
     saved.size === 0
       ? ''

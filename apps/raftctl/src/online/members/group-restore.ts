@@ -1,5 +1,6 @@
 // The groups other than `main` in a restore: the wait of `init --from`, and the command `complete-restore`.
 import { EXIT } from '@lolraft/cli';
+import { GroupCensus, isRestoreComplete } from '@lolraft/node/internal';
 import { GROUPS_SERVICE, groupsText } from '@lolraft/raft-client/internal';
 import {
   DeadlineExceededError,
@@ -31,9 +32,6 @@ const PARTIAL =
   'raftctl: warning: the backup may lack groups, so no group begins empty. Restore each other group, and then run ' +
   '"raftctl complete-restore" (docs/reference/groups.md#backups)';
 
-/** Commands that run no node load this module too. */
-const census = () => import('@lolraft/node/internal');
-
 /** Whether the nodes of the call have the option `groups`. @throws {RaftError} */
 export async function runsGroups({ client }: OnlineCall): Promise<boolean> {
   const main = client.group(DEFAULT_GROUP);
@@ -56,7 +54,6 @@ function incomplete(text: string): RaftError {
 
 /** @throws {RaftError} if the restore cannot end by itself. */
 async function surveyRestore({ client }: OnlineCall): Promise<GroupsRound> {
-  const { GroupCensus, isRestoreComplete } = await census();
   const round = { isDone: false, members: [] };
   let nodes, restore;
   try {
@@ -136,7 +133,6 @@ async function completeRestore(call: CompleteCall): Promise<number> {
   if (!(await runsGroups(call)))
     throw new InvalidArgumentError('these nodes run without the option groups, so their restore needs no such step');
   const main = call.client.group(DEFAULT_GROUP);
-  const { GroupCensus, isRestoreComplete } = await census();
   const nodes = await GroupCensus.open(main);
   const { states, backup } = await nodes.restoreProgress();
   if (nodes.silent.length > 0)
