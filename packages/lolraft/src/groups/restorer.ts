@@ -211,6 +211,7 @@ export class GroupRestorer {
     await forEachGroup(unconfirmed, (id) =>
       this.#attempt(id, async () => {
         if (isRestored((await survey(id)).reports)) remaining.delete(id);
+        return undefined;
       }),
     );
     const lost = [...remaining];
@@ -264,7 +265,7 @@ export class GroupRestorer {
   }
 
   /** Runs a step for a group, and notes its failure, or the obstacle that it returns. Never rejects. */
-  async #attempt(id: GroupId, step: () => Promise<string | undefined | void>): Promise<void> {
+  async #attempt(id: GroupId, step: () => Promise<string | undefined>): Promise<void> {
     const { gate, signal } = this.#deps;
     if (signal.aborted) return;
     try {

@@ -184,8 +184,8 @@ export const RESTORE: readonly Mutant[] = [
     'a-backup-is-not-read-before-it-gets-its-name',
     'a backup is complete or absent',
     'backup/snapshot-file',
-    '    checkIndex(await inspectFile(temporary, readState), last.index);\n',
-    '',
+    'await verifyAnyBackup(readFile(temporary), readState);',
+    '{ header: last, groups: undefined };',
   ),
   kit(
     'backup-overwrites-another',
