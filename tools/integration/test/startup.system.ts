@@ -24,16 +24,14 @@ import { ROOT } from './support/shell.js';
 const run = promisify(execFile);
 const root = fileURLToPath(ROOT);
 
-const LOADER = `export async function load(url, context, next) {
-  process._rawDebug('loaded ' + url);
-  return next(url, context);
-}`;
-/** Prints the loaded files and Node modules to stderr. */
-const REPORT_LOADS = `import { createRequire, register } from 'node:module';
-register('data:text/javascript,' + encodeURIComponent(${JSON.stringify(LOADER)}));
+/** Prints the loaded files and Node modules to stderr, in one write: a full socket would drop further ones. */
+const REPORT_LOADS = `import { createRequire, registerHooks } from 'node:module';
+const urls = [];
+registerHooks({ load: (url, context, next) => (urls.push(url), next(url, context)) });
 const { cache } = createRequire(import.meta.resolve('file:///'));
 process.on('exit', () => {
-  for (const name of [...Object.keys(cache), ...process.moduleLoadList]) process._rawDebug('loaded ' + name);
+  const names = [...urls, ...Object.keys(cache), ...process.moduleLoadList];
+  process._rawDebug(names.map((name) => 'loaded ' + name).join('\\n'));
 });`;
 const HOOK = `data:text/javascript,${encodeURIComponent(REPORT_LOADS)}`;
 

@@ -259,7 +259,7 @@ export const SQLITE: readonly Mutant[] = [
     'sqlite-an-import-runs-tasks-without-consent',
     'an import neither runs nor drops tasks unless it is told to',
     'plain/import-tasks',
-    'timers + effects > 0',
+    'choice === undefined && timers + effects > 0',
     'false',
   ),
   one('sqlite-an-import-skips-the-wal', 'an import keeps each row', 'plain/import-file', "'-wal', ", ''),
