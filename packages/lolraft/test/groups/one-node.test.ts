@@ -74,6 +74,8 @@ describe('the groups of one node', () => {
     node = await cluster.start('n1', { app, groups: ['anna'] });
     expect(await node.createGroup('anna')).to.equal(false);
     expect(namesOf(node)).to.deep.equal(['Anna', 'Main', 'main']);
+    const mark = path.join(path.dirname(folder), 'restored-groups');
+    await until(() => !existsSync(mark), 'the node has found that its cluster did not begin with a backup');
     expect(readdirSync(path.dirname(folder)).filter((name) => name !== 'reserved-names')).to.have.length(3);
     expect(await append(node, 'Anna', '!')).to.equal('Anna!');
   });
