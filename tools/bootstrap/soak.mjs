@@ -211,6 +211,7 @@ function steps(scale) {
       command: npm(
         'tools/compatibility/test/rolling.system.ts',
         'tools/compatibility/test/rolling-class.system.ts',
+        'tools/compatibility/test/rolling-groups.system.ts',
         'tools/integration/test/upgrade.release.ts',
       ),
       prepare: () => releasedPrograms(commit),
