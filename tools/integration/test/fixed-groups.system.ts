@@ -41,7 +41,7 @@ describe('the backup of nodes with a fixed list of groups', function () {
     await use().finally(() => server.stop('SIGTERM'));
   }
 
-  it('of kvs needs --group, and that file restores a cluster with one group', async () => {
+  it('of kvs needs --group, and that file restores a cluster with only that group', async () => {
     await withKvs('old', ['--groups', 'main,eu,us'], async () => {
       await run('kvs', 'put', 'key', 'of eu', '--group', 'eu');
       for (const program of ['kvs', 'raftctl'])
@@ -50,9 +50,16 @@ describe('the backup of nodes with a fixed list of groups', function () {
       expect(existsSync(file)).to.equal(false);
       for (const group of ['main', 'eu']) await run('kvs', 'snapshot', 'save', file, '--force', '--group', group);
     });
-    await withKvs('new', ['--restore', file], async () => {
-      expect((await run('kvs', 'get', 'key')).stdout).to.include('of eu');
+    const hasKey = async (): Promise<void> =>
+      void expect((await run('kvs', 'get', 'key', '--group', 'eu')).stdout).to.include('of eu');
+    await withKvs('main', ['--bootstrap', 'manual'], () =>
+      rejects(run('raftctl', 'init', '--from', file), /is a backup of group eu, and not of main/),
+    );
+    await withKvs('sent', ['--bootstrap', 'manual', '--groups', 'eu'], async () => {
+      await run('raftctl', 'init', '--from', file, '--group', 'eu');
+      await hasKey();
     });
+    await withKvs('new', ['--restore', file, '--groups', 'eu'], hasKey);
   });
 
   it('of a host without metrics needs --group too', async () => {

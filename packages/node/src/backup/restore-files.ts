@@ -1,10 +1,19 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { type Archive, CorruptionError, InvalidArgumentError, type MaybePromise } from '@lolraft/raft-core';
 import {
+  type Archive,
+  CorruptionError,
+  DEFAULT_GROUP,
+  InvalidArgumentError,
+  type MaybePromise,
+} from '@lolraft/raft-core';
+import {
+  ALL_SHARDS,
   durationText,
   type GroupsContents,
+  parseStoredGroupName,
+  RESTORE_LABEL,
   scanResource,
   sizeText,
   readResourceHeader,
@@ -38,6 +47,8 @@ type RestorePlan = { readonly conflict: string } | { readonly change: string; re
 export interface RestoreFilesOptions extends Pick<SearchOptions, 'dateOf' | 'label'> {
   /** Undefined if the node has no data directory. */
   readonly dataDirectory: string | undefined;
+  /** Those with which the node begins. A restore needs exactly one. */
+  readonly groups: readonly string[];
   readonly openBucket: OpenBucket;
   /** That of the node's continuous backup. */
   readonly archive?: Archive | undefined;
@@ -90,7 +101,7 @@ export class RestoreFiles {
     if (typeof source === 'string' && !isArchive(source, 'restore'))
       return (await isGroupsBackup(source))
         ? await this.store(readBackupFile(source), this.warn)
-        : (this.#file = source);
+        : await this.#accept(source);
     const target: RestoreOptions = typeof source === 'string' ? { from: source } : source;
     if (target.tasks !== undefined) return (this.#file = await databaseOf(target));
     if (typeof target.from === 'string' && !isArchive(target.from, 'restore'))
@@ -144,7 +155,21 @@ export class RestoreFiles {
         }
       });
     progress('verifying the backup');
-    return (this.#file = bundle === undefined ? file : replayed);
+    return await this.#accept(bundle === undefined ? file : replayed);
+  }
+
+  /** Refuses the file of another group, whose data the cluster would serve as its own. Shards check its ranges. */
+  async #accept(file: string): Promise<string> {
+    const { groups, openApp } = this.#options;
+    const header = await step(`${file} is not a complete backup`, () => headerOf(file));
+    const { group } = parseStoredGroupName(header?.group ?? DEFAULT_GROUP);
+    if (openApp !== undefined && ![DEFAULT_GROUP, ALL_SHARDS, ...groups].includes(group))
+      throw new InvalidArgumentError(
+        `${RESTORE_LABEL}${file} is a backup of group ${group}, and not of ${groups.join(', ')}: use a backup of ` +
+          'the whole cluster. To restore only this group, pass the file to createGroup, or start kvs or lock with ' +
+          `--groups ${group}`,
+      );
+    return (this.#file = file);
   }
 
   /** Call it after the app has verified the backup. @throws {InvalidArgumentError} */

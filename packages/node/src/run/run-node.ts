@@ -66,7 +66,7 @@ export interface RunOptions {
   /** Creates the transport that listens while the node waits for a cluster. Without it, the node only polls. */
   readonly waitingTransport: (() => MaybePromise<Transport>) | undefined;
   /** The backup from which a new cluster begins. `open` returns undefined if the node does not use it. */
-  readonly backup: RestoreFilesOptions & {
+  readonly backup: Omit<RestoreFilesOptions, 'groups'> & {
     /** Names the backup in messages. */
     readonly file: string | undefined;
     readonly openSent: OpenSent;
@@ -127,7 +127,12 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
       log.warn({ ...storage.tornEnd }, 'the end of the log could not be read, and was cut off');
     const stored = await storage.load();
     const label = { name: cluster.name, app: options.appName };
-    files = new RestoreFiles({ ...backup, label, archive: opened?.archive }, stored.store, log, signal);
+    files = new RestoreFiles(
+      { ...backup, label, groups: options.groups, archive: opened?.archive },
+      stored.store,
+      log,
+      signal,
+    );
     await files.clear();
     const check =
       opened &&
