@@ -56,7 +56,14 @@ export { probeHealth, type HealthProbeTls } from './health/probe.js';
 export { isPassed } from './health/check.js';
 export { findClusterPoint } from './archive/group-restore.js';
 export { listGroups as listArchivedGroups } from './archive/group-parts.js';
-export { type BackupSummary, GroupCensus, isRestoreComplete, type RestoreObstacle } from './backup/group-census.js';
+export { GroupCensus } from './backup/group-census.js';
+export {
+  type BackupSummary,
+  type RestoreObstacle,
+  type RestoreProgress,
+  restoreProgressOf,
+  type RestoreReport,
+} from './backup/restore-progress.js';
 export { saveGroups } from './backup/save-groups.js';
 export {
   hasAllGroups,

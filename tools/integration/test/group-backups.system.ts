@@ -227,12 +227,77 @@ describe('the backup of a cluster with groups', function () {
     };
     expect(await verifyAtAge(0)).to.deep.equal([0, true, false]);
     expect(await verifyAtAge(15_000)).to.deep.equal([1, true, false]);
-    const said = await restore([cluster.path('archive')]);
-    expect(said).to.include('no backup of group bad').and.to.include('complete-restore');
+    const init = ['init', '--from', cluster.path('archive')];
+    const [first] = await Promise.all([raftctl(...init), startAll({ bootstrap: 'manual' })]);
+    for (const { code, said } of [first, await raftctl(...init)]) {
+      expect(code, said).not.to.equal(0);
+      expect(said).to.match(/missing groups: bad$[^]*createGroup[^]*complete-restore/m);
+    }
+    expect(await node().group('good').read(new Uint8Array())).to.be.instanceOf(Uint8Array);
     const [refused] = await Promise.allSettled([node().createGroup('bad', { timeout: 300 })]);
     expect(refused).to.nested.include({ 'reason.code': 'UNAVAILABLE' });
     await succeeds('complete-restore', '--yes');
+    await succeeds(...init);
     expect(await node().createGroup('bad')).to.equal(true);
+  });
+
+  it('misses a group that was lost before its first backup, but none that began after the point', async () => {
+    const from = cluster.path('archive');
+    await startAll({ ...backup(), groups: ['anna'] });
+    await until(() => backupsOf('anna').length > 0 && archived(/-listed$/).length > 0, 'the first backup');
+    await mainIsArchived();
+    const before = String((await write('main', 'point')).index + 1);
+    const at = new Date().toISOString();
+    await cluster.stop('n1');
+    // The archive learns of this group only after its end.
+    await startAll();
+    await createWithData('brief');
+    await node().deleteGroup('brief');
+    await cluster.stop('n1');
+    await startAll(backup({ logInterval: 5_000 }));
+    await until(() => archived(/-ended$/).length > 0, 'the end of the group');
+    await createWithData('young');
+    const restoreYoung = cluster.path('young.backup');
+    await succeeds('snapshot', 'save', restoreYoung, '--group', 'young');
+    await until(() => archived(/young.*-created$/).length > 0, 'the mark of the group');
+    await loseAllDisks();
+    for (const name of backupsOf('young')) rmSync(path.join(from, name));
+
+    for (const point of [
+      ['--at', at],
+      ['--before', before],
+    ]) {
+      expect(await restore([from, ...point])).not.to.include('complete-restore');
+      expect(await node().createGroup('brief')).to.equal(true);
+      await loseAllDisks();
+    }
+    await startAll(backup({ restoreIfEmpty: true }));
+    const fails = async (): Promise<boolean> => {
+      const { code, said } = await raftctl('status');
+      return code !== 0 && said.includes('had no backup of group young');
+    };
+    await until(fails, 'status has an error');
+    expect([await read('main'), await read('anna'), node().health().ready]).to.deep.equal(['point', '', true]);
+    await node().createGroup('young', { restore: restoreYoung });
+    expect(await succeeds('complete-restore', '--yes')).not.to.include('young');
+    expect(await read('young')).to.equal('of young');
+    await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
+  });
+
+  it('refuses the file of another group as main, and then takes the right one', async () => {
+    await startAll();
+    await createWithData('anna');
+    const [all, anna] = [await save(), cluster.path('anna.backup')];
+    await succeeds('snapshot', 'save', anna, '--group', 'anna');
+    await loseAllDisks();
+    const starting = startAll({ bootstrap: 'manual' });
+    const { code, said } = await raftctl('init', '--from', anna);
+    expect([code === 0, said.includes('is a backup of group anna, and not of main')], said).to.deep.equal([
+      false,
+      true,
+    ]);
+    await Promise.all([succeeds('init', '--from', all), starting]);
+    expect([await read('main'), await read('anna')]).to.deep.equal(['', 'of anna']);
   });
 
   it('restores the last backup before a date, leaves out a deleted group, and prunes', async () => {

@@ -1,4 +1,5 @@
 import type { Log } from '@lolraft/node';
+import { restoreProgressOf } from '@lolraft/node/internal';
 import {
   AbortedError,
   type Clock,
@@ -16,7 +17,7 @@ import type { CreateGroupOptions } from './options.js';
 import type { Replicas } from './replicas.js';
 import { type Reservation, reservationOf } from './reservations.js';
 import { mainMembership, type Membership, type ReportDeps, reportOf } from './report.js';
-import { isRestoring, MAY_LACK_GROUPS, mayLackGroups, STILL_RESTORING } from './restore-gate.js';
+import { MAY_LACK_GROUPS, STILL_RESTORING } from './restore-gate.js';
 import { type Survey, survey, type SurveyDeps } from './survey.js';
 
 /** Sent all at once, the requests for many groups would time out at a busy node, and be repeated. */
@@ -74,8 +75,8 @@ export class ReplicaCreator {
     }
     const release = await this.#takeTurn(signal);
     const main = mainMembership(host);
-    const ids = request.type === 'call' && restore !== undefined ? [host.id] : members;
-    const description = JSON.stringify([main.index, ids && [...ids].sort(), restore !== undefined]);
+    const restorer = restore !== undefined && host.id;
+    const description = JSON.stringify([main.index, members && [...members].sort(), restorer]);
     if (request.type !== 'message') attempts.set(id, description);
     try {
       const own = await reportOf(this.#deps, id);
@@ -84,7 +85,8 @@ export class ReplicaCreator {
       const found = await ask();
       const decision = decide(found, own);
       const mayWait = ['call', 'option'].includes(request.type) && !['member', 'deleted'].includes(decision.type);
-      if (mayWait && isRestoring(found.reports)) {
+      const progress = restoreProgressOf(found.reports);
+      if (mayWait && progress.state === 'pending') {
         this.queueMovedAt = this.#deps.clock.now();
         return { reason: STILL_RESTORING, isOfRestore: true };
       }
@@ -95,19 +97,17 @@ export class ReplicaCreator {
         release();
         return await this.#follow(id, request, decision, signal);
       }
-      const record = recordOf(initialMembersOf(main, ids));
+      const record = recordOf(initialMembersOf(main, members, restorer));
       if (!record.some((member) => member.id === host.id)) {
+        if (restore !== undefined)
+          throw new InvalidArgumentError(`members must have ${host.id}, which has the backup: call this on a member`);
         if (request.type === 'call') this.#deps.log.warn({ group: id }, NOT_A_MEMBER);
         return false;
       }
       if (request.type === 'message') return false;
       if (restore === undefined && main.index >= RESTORE_GAP) {
-        if (mayLackGroups(found.reports)) return { reason: MAY_LACK_GROUPS, isOfRestore: true };
-        if (
-          !found.reports.some((report) => report.restore === 'complete') &&
-          !this.#mayBeginAfterOlderRestore(id, request)
-        )
-          return false;
+        if (progress.state !== 'complete') return { reason: MAY_LACK_GROUPS, isOfRestore: true };
+        if (!progress.isEndRecorded && !this.#mayBeginAfterOlderRestore(id, request)) return false;
       }
       const reservation = reservationOf(id, host.storeId);
       await reservations.add([reservation]);
@@ -183,9 +183,14 @@ function usedNameError(id: GroupId, file: string): GroupExistsError {
   return new GroupExistsError(`the name ${id} is used in this cluster, so ${file} is not read: choose another name`);
 }
 
-/** @throws {InvalidArgumentError} */
-function initialMembersOf({ members }: Membership, ids: readonly string[] | undefined): Membership['members'] {
-  if (ids === undefined) return members.filter(({ role }) => role === 'voter' || role === 'incoming');
+/** @param restorer the node with the backup, which may be a learner of `main`. @throws {InvalidArgumentError} */
+function initialMembersOf(
+  { members }: Membership,
+  ids: readonly string[] | undefined,
+  restorer: string | false,
+): Membership['members'] {
+  if (ids === undefined)
+    return members.filter(({ id, role }) => role === 'voter' || role === 'incoming' || id === restorer);
   const unknown = ids.find((id) => !members.some((member) => member.id === id));
   if (unknown !== undefined)
     throw new InvalidArgumentError(`members has ${unknown}, which is no node of this cluster: add it with raftctl`);

@@ -12,6 +12,9 @@
  *    cluster, its own report says whether it has created the group, so a failed attempt leaves the name unused.
  * 6. A node copies the reservations of all others, and its report counts only then. So they outlast each disk.
  * 7. A deleted group (see `deletions.ts`) gets no replica, even if a leftover one lists the node.
+ * 8. A group that begins with a backup has all its voters in its record too, so Raft itself acknowledges no write
+ *    without their majority. Only the node with the backup has that record, and its attempt equals no other node's.
+ *    The other members begin blank (see `report.ts`), and cannot elect an empty leader.
  */
 import type { MemberOption } from '@lolraft/raft-core';
 import { hostOfReplica, numberOfReplica } from '@lolraft/raft-core/internal';

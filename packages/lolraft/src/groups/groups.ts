@@ -12,6 +12,7 @@ import {
   GroupNotFoundError,
   type MemberOption,
   type MountedService,
+  type RaftGroup,
   type RaftHost,
   type RestoreSource,
   systemClock,
@@ -38,7 +39,7 @@ import type { Reservations } from './reservations.js';
 import { RestoreGate } from './restore-gate.js';
 import { GroupRestorer } from './restorer.js';
 import { groupsService } from './service.js';
-import { mainMembership, type ReportDeps } from './report.js';
+import { mainMembership, type ReportDeps, serves } from './report.js';
 
 /** Default timeouts in milliseconds, as those of a client's calls and of its membership changes. */
 const CREATE_TIMEOUT = 10_000;
@@ -253,7 +254,10 @@ export class Groups {
         // Until a majority has stored the group, it would not survive a stop of this node.
         const group = this.#deps.host.groups.get(id);
         reason = 'its other members have not created their replicas yet. Repeat the call, or read their logs';
-        if (group?.status().membership.index === 0) await group.waitForLeader({ signal: ended });
+        if (group !== undefined && request.restore !== undefined) {
+          reason = 'no majority of its members has the data yet. They go on by themselves: see "raftctl status"';
+          await this.#untilServing(group, ended);
+        } else if (group?.status().membership.index === 0) await group.waitForLeader({ signal: ended });
         return isHere;
       });
     } catch (error) {
@@ -265,6 +269,15 @@ export class Groups {
       throw new UnavailableError(message, isStored ? 'unknown' : 'not_applied');
     } finally {
       timer.cancel();
+    }
+  }
+
+  /** Blank replicas elect the node with the backup, so a leader does not show that any other has the data. */
+  async #untilServing(group: RaftGroup, signal: AbortSignal): Promise<void> {
+    for (let checks = 1; !serves(group.status()); checks++) {
+      if (group.failure !== undefined) throw group.failure;
+      if (signal.aborted) throw new AbortedError('unknown', signal.reason);
+      await waitFor(this.#clock, backoff(RETRY, checks, Math.random), signal);
     }
   }
 

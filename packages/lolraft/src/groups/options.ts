@@ -1,4 +1,3 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
 import { aDuration, type OptionRules, readOptions, rule, type Warn } from '@lolraft/raft-core/internal';
 import { idOf } from '../node/network.js';
 
@@ -13,8 +12,8 @@ export interface CreateGroupOptions extends GroupChangeOptions {
   /** The ids of the initial members. Only a call on one of them creates the group. Default: the voters of `main`. */
   readonly members?: readonly string[] | undefined;
   /**
-   * A file of `raftctl snapshot save` that the group begins with. This node is its only member then, and the others
-   * call `joinGroup`. Default: the group begins empty.
+   * A file of `raftctl snapshot save` that the group begins with. Pass it on one member only: the others get the data
+   * from that one. Default: the group begins empty.
    */
   readonly restore?: string | undefined;
 }
@@ -45,9 +44,5 @@ export function readChangeOptions(what: string, input: unknown, warn: Warn): Gro
 
 /** @throws {InvalidArgumentError} */
 export function readCreateOptions(input: unknown, warn: Warn): CreateGroupOptions {
-  const settings = { warn, only: true };
-  const options = readOptions<CreateGroupOptions, CreateGroupOptions>('createGroup', input, CREATE_RULES, settings);
-  if (options.restore !== undefined && options.members !== undefined)
-    throw new InvalidArgumentError('restore takes no members: it begins on this node, and the others call joinGroup');
-  return options;
+  return readOptions<CreateGroupOptions, CreateGroupOptions>('createGroup', input, CREATE_RULES, { warn, only: true });
 }

@@ -1,4 +1,4 @@
-import type { BackupSummary, RestoreObstacle, RestoreState } from '@lolraft/node/internal';
+import type { RestoreReport } from '@lolraft/node/internal';
 import { DEFAULT_GROUP, type GroupId, type MembershipStatus, type NodeStatus, type RaftHost } from '@lolraft/raft-core';
 import type { Reservations } from './reservations.js';
 import type { RestoreGate } from './restore-gate.js';
@@ -6,7 +6,7 @@ import type { RestoreGate } from './restore-gate.js';
 export type Membership = Pick<MembershipStatus, 'index' | 'members'>;
 
 /** What one node knows of a group. It is sent as JSON. */
-export interface Report {
+export interface Report extends RestoreReport {
   readonly node: string;
   readonly store: string;
   /** The index of the node's configuration of `main`. */
@@ -24,14 +24,6 @@ export interface Report {
   readonly isDeleted?: boolean | undefined;
   /** A node whose reservations this one has yet to copy. */
   readonly lacksNamesOf?: string | undefined;
-  /** Absent if the node knows of no restore of its cluster. */
-  readonly restore?: RestoreState | undefined;
-  /** The number of groups that the node has yet to restore. */
-  readonly unrestored?: number | undefined;
-  /** Only in the report on `main`, and if the node has the list of the restored backup. */
-  readonly backup?: BackupSummary | undefined;
-  /** Only in the report on `main`. */
-  readonly obstacle?: RestoreObstacle | undefined;
 }
 
 export function mainMembership(host: RaftHost): MembershipStatus {
@@ -75,7 +67,7 @@ export async function reportOf(deps: ReportDeps, id: GroupId): Promise<Report> {
   };
 }
 
-function serves({ leader, failure, membership }: NodeStatus): boolean {
+export function serves({ leader, failure, membership }: NodeStatus): boolean {
   return leader !== undefined && failure === undefined && membership.index > 0 && membership.committed;
 }
 

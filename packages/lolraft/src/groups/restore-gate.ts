@@ -1,7 +1,6 @@
 // What this node knows of the restore of its cluster. `staged-groups.ts` of the package node has the rules.
 import {
   type BackupSummary,
-  isRestoreComplete,
   type RestoreObstacle,
   type RestoreRecord,
   type RestoreState,
@@ -10,11 +9,6 @@ import {
 import { groupsText } from '@lolraft/raft-client/internal';
 import { type GroupId, RESTORE_GAP } from '@lolraft/raft-core';
 
-/** The part of a node's report that counts here. */
-interface Report {
-  readonly restore?: RestoreState | undefined;
-}
-
 export const STILL_RESTORING = 'the cluster is still restoring its groups';
 const ADVICE =
   'so no group begins empty. Restore each by createGroup with restore, and then run "raftctl complete-restore"';
@@ -22,14 +16,6 @@ export const MAY_LACK_GROUPS = `the cluster began with a backup that may lack gr
 
 const BEGIN_AGAIN =
   'if that lasts, begin it again with empty directories on all nodes. "raftctl complete-restore" lists what is missing';
-
-export const isRestoring = (reports: readonly Report[]): boolean =>
-  reports.some(({ restore }) => restore === 'pending');
-
-/** @param reports of all nodes. */
-export function mayLackGroups(reports: readonly Report[]): boolean {
-  return !isRestoreComplete(reports.map(({ restore }) => restore));
-}
 
 export class RestoreGate {
   /** What the other nodes last reported, while this one is `unknown`. */
@@ -79,11 +65,11 @@ export class RestoreGate {
     return this.#record?.state === 'complete' ? undefined : (all.find(({ isDenied }) => isDenied) ?? all[0]);
   }
 
-  /** That of `problem`: an error while groups that the backup has are expected. */
+  /** That of `problem`: an error while groups that the backup names are not there. */
   get severity(): 'error' | 'warning' {
     const { state, contents } = this.#record ?? {};
-    const isExpecting = state === 'partial' ? this.lost.length > 0 : (contents?.saved.length ?? 0) > 0;
-    return isExpecting ? 'error' : 'warning';
+    const absent = state === 'partial' ? this.lost : (contents?.saved ?? []);
+    return absent.length + (contents?.missing.length ?? 0) > 0 ? 'error' : 'warning';
   }
 
   /** @throws {CorruptionError} */
@@ -121,7 +107,7 @@ export class RestoreGate {
         : `the restore of ${groupsText(contents.saved)} is not confirmed${cause}`;
     if (state === 'partial' && this.lost.length > 0)
       return `the restore lacks ${groupsText(this.lost)}: ${BEGIN_AGAIN}`;
-    if (state === 'partial' && contents?.listsAll === true)
+    if (state === 'partial' && contents !== undefined && contents.missing.length > 0)
       return `the restored archive had no backup of ${groupsText(contents.missing)}, ${ADVICE}`;
     return state === 'partial' || (state === 'unknown' && this.seen === 'nothing') ? MAY_LACK_GROUPS : undefined;
   }

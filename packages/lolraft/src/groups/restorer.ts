@@ -3,9 +3,7 @@
  *
  * 1. No group is restored before every node has stored the list of the backup's groups. So the loss of the disk with
  *    the backup hides no group.
- * 2. A group begins with a bootstrap record that has all its intended voters. So Raft itself acknowledges no write
- *    without their majority. Only the node with the backup has the record: the others begin blank (see `report.ts`),
- *    and cannot elect an empty leader.
+ * 2. A group begins with all its intended voters, as one of `createGroup` does: see rule 8 of `decide.ts`.
  * 3. If the node with the backup is no intended voter, it is one more at first. Its leave needs the role admin.
  * 4. That node deletes the file of a group only when all members have the data.
  * 5. A node records a complete restore only if it, or another node, has seen each group serve. Otherwise it records the
@@ -14,7 +12,13 @@
  */
 import { createReadStream } from 'node:fs';
 import type { Log } from '@lolraft/node';
-import { hasAllGroups, ONLY_MAIN, type RestoreRecord, type StagedGroups } from '@lolraft/node/internal';
+import {
+  hasAllGroups,
+  ONLY_MAIN,
+  type RestoreRecord,
+  restoreProgressOf,
+  type StagedGroups,
+} from '@lolraft/node/internal';
 import type { RaftClient } from '@lolraft/raft-client';
 import {
   DEFAULT_GROUP,
@@ -37,7 +41,7 @@ import { isDeleted, newestMembership } from './decide.js';
 import { mainMembership, type Membership, type Report } from './report.js';
 import { otherStores } from './reservation-fetcher.js';
 import { reservationOf, type Reservations } from './reservations.js';
-import { isRestoring, MAY_LACK_GROUPS, mayLackGroups, type RestoreGate, STILL_RESTORING } from './restore-gate.js';
+import { MAY_LACK_GROUPS, type RestoreGate, STILL_RESTORING } from './restore-gate.js';
 import { fetchBackupContents } from './service.js';
 import type { Survey } from './survey.js';
 
@@ -171,20 +175,20 @@ export class GroupRestorer {
   /** The round of a node that has no files to restore. @returns whether it was the last. */
   async #follow(record: RestoreRecord, reports: readonly Report[]): Promise<boolean> {
     const { gate } = this.#deps;
-    if (isRestoring(reports)) gate.seen = 'restoring';
+    const { state, isEndRecorded, backup } = restoreProgressOf(reports);
+    if (state === 'pending') gate.seen = 'restoring';
     const contents = record.contents ?? (await this.#copyContents(reports));
-    if (isRestoring(reports)) return false;
-    const backupAt = (state: Report['restore']) => reports.find(({ restore }) => restore === state)?.backup;
-    if (reports.some(({ restore }) => restore === 'complete')) {
-      await gate.write({ state: 'complete', contents, lost: backupAt('complete')?.lost });
+    if (state === 'pending') return false;
+    if (isEndRecorded) {
+      await gate.write({ state: 'complete', contents, lost: backup?.lost });
       return true;
     }
     if (contents !== undefined) {
-      await this.#conclude(contents, record.lost ?? backupAt('partial')?.lost ?? contents.saved);
+      await this.#conclude(contents, record.lost ?? backup?.lost ?? contents.saved);
       return false;
     }
     gate.seen = 'nothing';
-    if (mayLackGroups(reports)) return false;
+    if (state !== 'complete') return false;
     await gate.write(undefined);
     return true;
   }

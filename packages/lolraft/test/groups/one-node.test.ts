@@ -95,7 +95,6 @@ describe('the groups of one node', () => {
         expect((await failure(node[call](id))).code, `${call} ${id}`).to.equal('INVALID_ARGUMENT');
     expect(await messageOf(node.createGroup('anna', { members: ['n1', 'n9'] }))).to.include('n9, which is no node');
     expect(await messageOf(node.createGroup('anna', { members: [] }))).to.include('a list of ids');
-    expect(await messageOf(node.createGroup('anna', { members: ['n1'], restore: 'x' }))).to.include('no members');
     writeFileSync(nodes.path('junk'), 'junk');
     expect(await messageOf(node.createGroup('anna', { restore: nodes.path('junk') }))).to.include('not a complete');
     for (const call of ['joinGroup', 'leaveGroup', 'removeGroup'] as const)

@@ -1,5 +1,6 @@
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, renameSync } from 'node:fs';
 import { RESTORE_GAP } from '@lolraft/raft-core';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { AppError, type GroupContext } from '../../src/index.js';
 import { durableJournal, Journal } from '../raft-app/support.js';
@@ -21,8 +22,8 @@ describe('the restore of a group', () => {
 
     const [n1, n2, n3] = await cluster.startThree(options);
     expect(await n1.createGroup('anna', { restore })).to.equal(true);
-    expect(await n2.createGroup('anna')).to.equal(false);
     await Promise.all([n2, n3].map((node) => node.joinGroup('anna')));
+    expect(await n2.createGroup('anna')).to.equal(true);
     expect((await n3.group('anna').write(Buffer.from('b'))).index).to.be.above(lost.index + RESTORE_GAP);
     expect(await votersOf(n1, 'anna')).to.deep.equal(IDS);
 
@@ -30,6 +31,44 @@ describe('the restore of a group', () => {
     for (const node of [renewed, n2])
       expect((await failure(node.createGroup('anna', { restore }))).code).to.equal('GROUP_EXISTS');
     await holds(renewed, 'anna', 'ab');
+  });
+
+  it('acknowledges nothing that the loss of the calling node would lose', async () => {
+    let isBlocked = true;
+    const app = ({ group }: GroupContext) => {
+      if (group === 'copy' && isBlocked) throw new Error('not now');
+      return new Journal();
+    };
+    await cluster.startThree({ app, groups: ['anna'] });
+    const n1 = await cluster.restart('n1');
+    await append(n1, 'anna', 'a');
+    const restore = await cluster.save(n1, 'anna');
+    const creating = n1.createGroup('copy', { restore });
+    await until(() => namesOf(n1).includes('copy'), 'n1 stores the group');
+    const early = await failure(n1.group('copy').write(Buffer.from('early'), { timeout: 2_500 }));
+    expect(early).to.include({ outcome: 'not_applied' });
+    isBlocked = false;
+    expect(await creating).to.equal(true);
+    await holds(await cluster.loseDisk('n1'), 'copy', 'a');
+  });
+
+  it('takes members, and only one of two files that are restored at once', async () => {
+    const [n1, n2, n3] = await cluster.startThree({ groups: ['anna'] });
+    await append(n1, 'anna', 'a');
+    renameSync(await cluster.save(n1, 'anna'), nodes.path('first'));
+    await append(n1, 'anna', 'b');
+    const [first, second] = [nodes.path('first'), await cluster.save(n1, 'anna')];
+    const members = ['n1', 'n2'];
+    expect((await failure(n3.createGroup('copy', { members, restore: first }))).message).to.include('must have n3');
+    const results = await Promise.allSettled([
+      n1.createGroup('copy', { members, restore: first }),
+      n2.createGroup('copy', { members, restore: second }),
+    ]);
+    const refused = results.filter(({ status }) => status === 'rejected');
+    expect(refused).to.have.length(1);
+    expect(refused[0]).to.nested.include({ 'reason.code': 'GROUP_EXISTS' });
+    for (const node of [n1, n2]) await holds(node, 'copy', results[0].status === 'fulfilled' ? 'a' : 'ab');
+    expect(await votersOf(n3, 'copy')).to.deep.equal(members);
   });
 
   it('tries the backup in a separate instance, and stores nothing if that refuses it', async () => {
@@ -54,6 +93,8 @@ describe('the restore of a group', () => {
     const [main, eu] = [await cluster.save(old, 'main'), await cluster.save(old, 'eu')];
     await cluster.deleteDisk('n1');
 
+    const refusal = await failure(cluster.start('n1', { ...options, restore: eu }));
+    expect(refusal.message).to.include('is a backup of group eu, and not of main');
     const node = await cluster.start('n1', { ...options, restore: main });
     await nodes.logged(/began with a backup that may lack groups/);
     expect(namesOf(node)).to.deep.equal(['main']);

@@ -30,7 +30,8 @@ export async function findClusterPoint(
     const backup = hasEnded ? undefined : await intactBackup(archive, id, group, limit, options);
     if (backup !== undefined) saved.set(id, backup);
     else if (hasEnded) ended.push(id);
-    else (listsAll && (group.created ?? 0) > limit ? later : missing).push(id);
+    // A group that has ended before the leader noticed it has only that mark.
+    else (listsAll && (group.created ?? group.ended ?? 0) > limit ? later : missing).push(id);
   }
   if (later.length > 0) warn(`${groupsText(later)} appeared after that point or in a clone, and will not be restored`);
   if (missing.length > 0) warn(`the archive has no backup of ${groupsText(missing)} up to that point`);

@@ -3,59 +3,22 @@ import type { RaftClient } from '@lolraft/raft-client';
 import { GROUPS_SERVICE } from '@lolraft/raft-client/internal';
 import { DEFAULT_GROUP, type GroupId, groupId, RaftError, UnavailableError } from '@lolraft/raft-core';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
-import type { RestoreState } from './staged-groups.js';
+import { type RestoreProgress, restoreProgressOf, type RestoreReport } from './restore-progress.js';
 
 const LIST = 'ListReservations';
 /** The reservations in a response that is not the last. */
 const PAGE_SIZE = 1_000;
 
-/** What a node knows of the backup with which its cluster began. */
-export interface BackupSummary {
-  /** The number of its groups beside `main`. */
-  readonly saved: number;
-  /** The groups that it names, but lacks. */
-  readonly missing: readonly GroupId[];
-  /** See `RestoreRecord.lost`. Absent until the node has checked the groups. */
-  readonly lost?: readonly GroupId[] | undefined;
-}
-
-/** Why a node does not get on with a restore. */
-export interface RestoreObstacle {
-  readonly text: string;
-  /** Whether the node lacks rights, which only the operator can change. */
-  readonly isDenied: boolean;
-}
-
 /** What a backup needs of a node's report on a group. */
-interface Report {
+interface Report extends RestoreReport {
   readonly store: string;
   readonly state: string;
   readonly isDeleted?: boolean | undefined;
   readonly reservedBy: readonly string[];
-  readonly restore?: RestoreState | undefined;
-  readonly unrestored?: number | undefined;
-  readonly backup?: BackupSummary | undefined;
-  readonly obstacle?: RestoreObstacle | undefined;
 }
 
 /** `ended`: it was deleted or removed. `lost`: the disks that had it have left. `unused`: it was never created. */
 export type GroupFate = 'stored' | 'ended' | 'lost' | 'unused';
-
-export interface RestoreProgress {
-  /** Of the nodes that have responded. Undefined for one that knows of no restore. */
-  readonly states: readonly (RestoreState | undefined)[];
-  /** The groups that are still to be restored. */
-  readonly unrestored: number;
-  /** From the node that has seen most groups serve. Undefined if no node has the list of the backup. */
-  readonly backup: BackupSummary | undefined;
-  readonly obstacles: readonly RestoreObstacle[];
-}
-
-/** Whether a cluster with these states has all groups that it should have. See `staged-groups.ts`. */
-export function isRestoreComplete(states: RestoreProgress['states']): boolean {
-  if (states.includes('pending') || states.includes('partial')) return false;
-  return states.some((state) => state !== 'unknown');
-}
 
 /** The name in a reservation, which is `NAME.STORE`, with `=` before each letter that is in upper case. */
 function nameIn(reservation: string): GroupId {
@@ -128,13 +91,7 @@ export class GroupCensus {
 
   /** @throws {RaftError} */
   async restoreProgress(): Promise<RestoreProgress> {
-    const reports = await this.#reports(DEFAULT_GROUP);
-    const unrestored = Math.max(...reports.map((report) => report.unrestored ?? 0));
-    const unconfirmed = ({ lost, saved }: BackupSummary): number => lost?.length ?? saved + 1;
-    const [backup] = reports.flatMap((report) => report.backup ?? []).sort((a, b) => unconfirmed(a) - unconfirmed(b));
-    // Sorted, because the nodes respond in any order.
-    const obstacles = reports.flatMap(({ obstacle }) => obstacle ?? []).sort((a, b) => (a.text < b.text ? -1 : 1));
-    return { states: reports.map(({ restore }) => restore), unrestored, backup, obstacles };
+    return restoreProgressOf(await this.#reports(DEFAULT_GROUP));
   }
 
   #reports(id: GroupId): Promise<Report[]> {

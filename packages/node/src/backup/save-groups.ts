@@ -3,7 +3,7 @@ import type { RaftClient } from '@lolraft/raft-client';
 import { bytesOfParts, nameGroup, type SaveGroupOptions, saveGroup } from '@lolraft/raft-client/internal';
 import { DEFAULT_GROUP, type GroupId, RaftError, type SnapshotPart, UnavailableError } from '@lolraft/raft-core';
 import { encodeGroupsBackup, encodeResource, type GroupsSection, openResource } from '@lolraft/raft-core/internal';
-import { GroupCensus, isRestoreComplete } from './group-census.js';
+import { GroupCensus } from './group-census.js';
 
 const ADVICE = 'Start enough of its nodes for a leader, or end it with deleteGroup';
 
@@ -19,10 +19,10 @@ export interface SaveGroupsOptions extends SaveGroupOptions {
  */
 export async function* saveGroups(client: RaftClient, options: SaveGroupsOptions): AsyncGenerator<SnapshotPart, void> {
   const census = await GroupCensus.open(client, options.signal);
-  const { states } = await census.restoreProgress();
-  if (states.includes('pending'))
+  const { state } = await census.restoreProgress();
+  if (state === 'pending')
     throw new UnavailableError('the cluster still restores its groups: repeat this when it has ended', 'not_applied');
-  const listsAll = isRestoreComplete(states);
+  const listsAll = state === 'complete';
   if (!listsAll) options.warn('the restore of this cluster is not complete, and one of this backup will not be either');
   const names = await census.names();
   let index = 0;

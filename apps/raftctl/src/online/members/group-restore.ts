@@ -1,6 +1,6 @@
 // The groups other than `main` in a restore: the wait of `init --from`, and the command `complete-restore`.
 import { EXIT } from '@lolraft/cli';
-import { GroupCensus, isRestoreComplete } from '@lolraft/node/internal';
+import { GroupCensus, type RestoreProgress } from '@lolraft/node/internal';
 import { GROUPS_SERVICE, groupsText } from '@lolraft/raft-client/internal';
 import {
   DeadlineExceededError,
@@ -20,6 +20,7 @@ const IDLE_TIMEOUT = 600_000;
 /** Milliseconds for which a group that no node restores any more may still begin to serve, as by an election. */
 const LOST_TIMEOUT = 10_000;
 const BEGIN_AGAIN = 'Begin again: stop all nodes, start them with empty directories, and repeat this command';
+const UNRECORDED_END = 'a node has yet to record the end. If that lasts, run "raftctl complete-restore"';
 
 const HELP = `
 A backup of 0.4.0, or one with --group, has only one group. After its restore, createGroup makes no empty group, because
@@ -45,6 +46,8 @@ interface GroupsRound extends Round {
   readonly saved?: number | undefined;
   /** Those that do not serve, although no node restores them any more. */
   readonly lost?: readonly string[];
+  /** See `stillMissing`. */
+  readonly missing?: readonly string[];
 }
 
 /** The cluster exists, and no repetition of the command helps by itself. */
@@ -52,35 +55,46 @@ function incomplete(text: string): RaftError {
   return new RaftError('UNAVAILABLE', `the restore is incomplete: ${text}`, { outcome: 'unknown', retryable: false });
 }
 
+/** The groups that the backup names but lacks, unless the operator has since restored them, or given them up. */
+async function stillMissing(
+  nodes: GroupCensus,
+  { state, backup }: Pick<RestoreProgress, 'state' | 'backup'>,
+): Promise<string[]> {
+  const missing: string[] = [];
+  for (const id of state === 'complete' ? [] : (backup?.missing ?? []))
+    if (!['stored', 'ended'].includes(await nodes.fateOf(id))) missing.push(id);
+  return missing;
+}
+
 /** @throws {RaftError} if the restore cannot end by itself. */
 async function surveyRestore({ client }: OnlineCall): Promise<GroupsRound> {
   const round = { isDone: false, members: [] };
-  let nodes, restore;
+  let nodes, restore, missing;
   try {
     nodes = await GroupCensus.open(client);
     restore = await nodes.restoreProgress();
+    missing = restore.isSettled && nodes.silent.length === 0 ? await stillMissing(nodes, restore) : [];
   } catch (error) {
     if (!(error instanceof RaftError && (error.retryable || error.code === 'DEADLINE_EXCEEDED'))) throw error;
-    return { ...round, progress: 'the group main has no leader' };
+    return { ...round, progress: 'the group main has no leader, or a node does not respond' };
   }
-  const { states, unrestored, backup, obstacles } = restore;
+  const { state, isSettled, unrestored, backup, obstacles } = restore;
   const denial = obstacles.find(({ isDenied }) => isDenied);
   if (denial !== undefined) throw incomplete(denial.text);
   const cause = nodes.silent.length > 0 ? `${nodes.silent.join(', ')} must run with the option groups` : undefined;
-  if (cause === undefined && backup === undefined && states.every((state) => state === 'unknown'))
+  if (cause === undefined && backup === undefined && state === 'unknown')
     throw incomplete(`the node with the backup has lost its directory, and only main is restored. ${BEGIN_AGAIN}`);
-  if (cause !== undefined || states.includes('pending') || states.includes('unknown')) {
+  if (cause !== undefined || !isSettled) {
     const left = unrestored > 0 ? `${unrestored} groups are left` : undefined;
-    return { ...round, progress: [left, cause ?? obstacles[0]?.text].filter(Boolean).join(', and ') || undefined };
+    const end = state === 'partial' && restore.isEndRecorded ? UNRECORDED_END : undefined;
+    const progress = [left, cause ?? obstacles[0]?.text ?? end].filter(Boolean).join(', and ') || undefined;
+    return { ...round, progress };
   }
   const lost = backup?.lost ?? [];
-  const isPartial = !isRestoreComplete(states);
+  const isPartial = state !== 'complete';
   // In a complete restore, the operator has given them up.
   if (lost.length > 0) return { ...round, isDone: !isPartial, lost, progress: `the restore lacks ${groupsText(lost)}` };
-  // A node that has met a group during an election has yet to check it again.
-  if (isPartial && states.includes('complete'))
-    return { ...round, progress: 'a node has yet to record the end. If that lasts, run "raftctl complete-restore"' };
-  return { ...round, isDone: true, isPartial, saved: backup?.saved };
+  return { ...round, isDone: true, isPartial, missing, saved: backup?.saved };
 }
 
 /**
@@ -105,10 +119,18 @@ export async function awaitGroups(call: OnlineCall, node: string, deadline: numb
     if (lost !== unchanged.lost) unchanged = { lost, since: performance.now() };
     return lost > 0 && performance.now() - unchanged.since >= LOST_TIMEOUT ? { ...round, isDone: true } : round;
   });
-  const { isDone, isPartial, saved, lost, progress } = last;
+  const { isDone, isPartial, saved, lost, missing = [], progress } = last;
   if (lost !== undefined) {
     terminal.note(`raftctl: missing groups: ${lost.join(', ')}`);
     throw incomplete(`it lacks ${groupsText(lost)}, and no node has the backup any more. ${BEGIN_AGAIN}`);
+  }
+  if (missing.length > 0) {
+    terminal.note(`raftctl: missing groups: ${missing.join(', ')}`);
+    throw incomplete(
+      `the archive has no backup of ${groupsText(missing)} up to that point. All else is restored, and serves. If you ` +
+        'have a file of such a group, restore it by createGroup. Then run "raftctl complete-restore", which gives up ' +
+        'the rest (docs/reference/groups.md#a-backup-that-lacks-groups)',
+    );
   }
   if (!isDone)
     throw new DeadlineExceededError(
@@ -134,30 +156,24 @@ async function completeRestore(call: CompleteCall): Promise<number> {
     throw new InvalidArgumentError('these nodes run without the option groups, so their restore needs no such step');
   const main = call.client.group(DEFAULT_GROUP);
   const nodes = await GroupCensus.open(main);
-  const { states, backup } = await nodes.restoreProgress();
+  const { state, backup } = await nodes.restoreProgress();
   if (nodes.silent.length > 0)
     throw new UnavailableError(
       `${nodes.silent.join(', ')} must run with the option groups, or be removed`,
       'not_applied',
     );
-  if (states.includes('pending') || (backup !== undefined && backup.lost === undefined))
+  if (state === 'pending' || (backup !== undefined && backup.lost === undefined))
     throw new UnavailableError('the cluster is still restoring its groups: see "raftctl status"', 'not_applied');
   const givenUp: string[] = [];
-  if (!isRestoreComplete(states)) {
-    givenUp.push(...(backup?.lost ?? []));
-    for (const id of backup?.missing ?? []) if ((await nodes.fateOf(id)) !== 'stored') givenUp.push(id);
+  if (state !== 'complete') {
+    givenUp.push(...(backup?.lost ?? []), ...(await stillMissing(nodes, { state, backup })));
     if (!(await confirmGivingUp(call, givenUp))) {
       call.terminal.note('raftctl: nothing was changed');
       return EXIT.failed;
     }
   }
   for (const { address } of (await main.status()).membership.members)
-    await main
-      .call(GROUPS_SERVICE.name, 'CompleteRestore', new Uint8Array(), { node: address, idempotent: true })
-      .catch((error: unknown) => {
-        // A node of 0.4.0 holds no group back.
-        if (!(error instanceof RaftError && error.code === 'METHOD_NOT_FOUND')) throw error;
-      });
+    await main.call(GROUPS_SERVICE.name, 'CompleteRestore', new Uint8Array(), { node: address, idempotent: true });
   call.show(
     () => 'the restore is complete: createGroup makes empty groups',
     () => ({ complete: true, givenUp }),

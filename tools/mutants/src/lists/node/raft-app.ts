@@ -74,8 +74,15 @@ export const RAFT_APP: readonly Mutant[] = [
     'a-group-begins-empty-after-a-backup-that-lacks-it',
     'a copy is whole, or the command fails',
     'groups/creator',
-    'if (mayLackGroups(found.reports))',
-    'if (mayLackGroups([{}]))',
+    "if (progress.state !== 'complete')",
+    "if (progress.state === 'pending')",
+  ),
+  lolraft(
+    'two-nodes-restore-one-group-from-different-files',
+    ONCE,
+    'groups/creator',
+    '.sort(), restorer]',
+    '.sort(), restorer !== false]',
   ),
   lolraft('start-reserves-a-name-only-on-its-own-node', ONCE, 'groups/creator', 'ask(reservation);', 'ask();'),
   lolraft(
