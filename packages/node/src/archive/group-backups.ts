@@ -14,7 +14,7 @@ import type { RaftClient } from '@lolraft/raft-client';
 import { groupsText, saveGroup } from '@lolraft/raft-client/internal';
 import { type GroupId, RaftError, systemClock } from '@lolraft/raft-core';
 import { backoff, errorMessage, Semaphore, waitAtMost } from '@lolraft/raft-core/internal';
-import { GroupCensus, isRestoreComplete } from '../backup/group-census.js';
+import { GroupCensus } from '../backup/group-census.js';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import type { Log } from '../log/log.js';
 import { throttled } from './backups.js';
@@ -148,9 +148,9 @@ export class GroupBackups {
   async #step(client: RaftClient): Promise<void> {
     const { signal } = this.#deps;
     if (!this.#isRestored) {
-      const { states } = await (await GroupCensus.open(client, signal)).restoreProgress();
+      const { state } = await (await GroupCensus.open(client, signal)).restoreProgress();
       // A group that is being restored lacks members, and others do not exist yet.
-      if (states.includes('pending')) return;
+      if (state === 'pending') return;
       this.#isRestored = true;
     }
     if (performance.now() >= this.#nextAuditAt) await this.#audit();
@@ -313,7 +313,7 @@ export class GroupBackups {
     if ([...this.#jobs].some(([id, job]) => job.failure !== undefined && this.#of(id).created === undefined)) return;
     this.#nextListingAt = performance.now() + schedule.logInterval;
     const census = await GroupCensus.open(client, signal);
-    if (!isRestoreComplete((await census.restoreProgress()).states)) return;
+    if ((await census.restoreProgress()).state !== 'complete') return;
     // A new node may lead before it has copied the names.
     if ((await census.names()).some((id) => !this.#jobs.has(id))) return;
     const stamp = await this.#stamp();
