@@ -127,9 +127,9 @@ export async function awaitGroups(call: OnlineCall, node: string, deadline: numb
   if (missing.length > 0) {
     terminal.note(`raftctl: missing groups: ${missing.join(', ')}`);
     throw incomplete(
-      `the archive has no backup of ${groupsText(missing)} up to that point. All else is restored, and serves. If you ` +
-        'have a file of such a group, restore it by createGroup. Then run "raftctl complete-restore", which gives up ' +
-        'the rest (docs/reference/groups.md#a-backup-that-lacks-groups)',
+      `the archive has no backup of ${groupsText(missing)} up to that point. All else is restored, and serves. ` +
+        'Restore each group of which you have a file by createGroup. Then run "raftctl complete-restore", which ' +
+        'gives up the rest (docs/reference/groups.md#a-backup-that-lacks-groups)',
     );
   }
   if (!isDone)
