@@ -3,13 +3,16 @@ import { groupId, type RaftGroup } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { type BackupSource, Backups } from '../src/archive/backups.js';
+import type { EntryId } from '../src/archive/entry-id.js';
 import { ForeignCheck } from '../src/archive/foreign-check.js';
 import { startLeaderWork } from '../src/archive/leader-work.js';
+import { LogTail } from '../src/archive/log-tail.js';
 import { readBackup } from '../src/archive/options.js';
 import { dateOfOrigin, type Origin } from '../src/archive/origin.js';
 import type { MarkedHistory } from '../src/archive/own-history.js';
+import { OwnLog } from '../src/archive/own-log.js';
 import { listBackups, newBackup } from '../src/archive/parts.js';
-import { hasGoneBack } from '../src/archive/positions.js';
+import { hasGoneBack, putPositions } from '../src/archive/positions.js';
 import { RecordWriter } from '../src/archive/record-writer.js';
 import { ArchiveReport } from '../src/archive/report.js';
 import { markVerified } from '../src/archive/verified.js';
@@ -19,6 +22,8 @@ import { UnorderedArchive } from './support/archive.js';
 const DAY = 86_400_000;
 const NO_SPACE = new Error('no space left');
 const ignore = (): void => undefined;
+const barrier = (): Promise<void> => Promise.resolve();
+const noLog = {} as OwnLog;
 
 describe('the rules of an archive', () => {
   let stop: AbortController;
@@ -38,15 +43,40 @@ describe('the rules of an archive', () => {
     return { archive, history, signal, report, schedule, group: {} as RaftGroup };
   }
 
-  it('leaves a history of shards if another leader continues the backups of its term', async () => {
-    const deps = await withBackups(0);
-    const numbered = (index: number) => newBackup({ history: 'h', index, date: index, size: 0, version: 'shards' });
-    const onDivergence = (): void => stop.abort();
-    const { check } = new ForeignCheck(deps, { ownLog: undefined, barrier: () => Promise.resolve(), onDivergence });
-    expect(await check({ backups: [numbered(1)], segments: [] })).to.equal(true);
-    // The previous leader may end its backup late.
-    expect(await check({ backups: [2, 1].map(numbered), segments: [] })).to.equal(false);
-    await rejects(check({ backups: [3, 2, 1].map(numbered), segments: [] }), { name: 'AbortError' });
+  describe('with shards', () => {
+    /** The directory has applied the entries 1 to 9 of term 2, and compacted those before 5. */
+    const directory = {
+      status: () => ({ appliedIndex: 9 }),
+      snapshotEntry: { index: 5, term: 2, time: 50 },
+    } as unknown as RaftGroup;
+
+    /** The check of a new leader, and a history whose only backup names this entry. */
+    async function withEntry(entry: EntryId) {
+      const deps = { ...(await withBackups(0)), group: directory };
+      const backup = newBackup({ history: 'h', index: 100, date: 1, size: 0, version: 'shards' });
+      await putPositions(deps.archive, backup, [{ group: 'a', term: 1, index: 1 }], entry, stop.signal);
+      const options = { ownLog: new OwnLog(directory, new LogTail()), barrier, onDivergence: () => stop.abort() };
+      return { deps, check: new ForeignCheck(deps, options), listed: { backups: [backup], segments: [] } };
+    }
+
+    it('prunes a history whose last backup names an entry of this log', async () => {
+      const { check, listed } = await withEntry(directory.snapshotEntry);
+      expect(await check.check(listed)).to.equal(true);
+    });
+
+    for (const [what, index] of Object.entries({ 'another entry': 5, 'an entry ahead of this log': 10 }))
+      it(`leaves a history whose last backup names ${what}`, async () => {
+        const { check, listed } = await withEntry({ index, term: 2, time: 51 });
+        await rejects(check.check(listed), { name: 'AbortError' });
+      });
+
+    it('prunes only after a backup of its own if that entry is compacted', async () => {
+      const { deps, check, listed } = await withEntry({ index: 4, term: 2, time: 40 });
+      deps.schedule = { ...deps.schedule, logInterval: 0 };
+      expect([await check.check(listed), check.needsBackup]).to.eql([false, true]);
+      check.onBackup();
+      expect(await check.check(listed)).to.equal(true);
+    });
   });
 
   const failingSource = (keptAt: number): BackupSource => ({
@@ -60,14 +90,14 @@ describe('the rules of an archive', () => {
 
   it('begins a backup after keep, although the newest is recent', async () => {
     const deps = await withBackups(1);
-    const check = new ForeignCheck(deps, { ownLog: undefined, barrier: () => Promise.resolve(), onDivergence: ignore });
+    const check = new ForeignCheck(deps, { ownLog: noLog, barrier, onDivergence: ignore });
     await new Backups(deps, failingSource(1), undefined, check).step();
     await rejects(new Backups(deps, failingSource(2), undefined, check).step(), NO_SPACE);
   });
 
   it('prunes although the first backup of the leader fails', async () => {
     const deps = await withBackups(10);
-    const options = { upload: undefined, barrier: () => Promise.resolve() };
+    const options = { ownLog: noLog, upload: undefined, barrier };
     startLeaderWork(deps, { ...options, source: failingSource(11), onDivergence: ignore });
     await until(() => deps.report.prunedAt !== undefined, 'the pruning');
     expect((await listBackups(deps.archive, 'h')).map(({ index }) => index))

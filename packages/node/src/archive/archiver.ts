@@ -107,19 +107,21 @@ export class Archiver {
     const { group: id, app, stored } = this.#options;
     this.#host = host;
     const own = this.#group;
-    if (own !== undefined && app.saveShards === undefined) {
+    const hasLog = own !== undefined && app.saveShards === undefined;
+    if (hasLog) {
       const lastStored = Math.max(own.log.baseIndex, ...stored.groups.map(({ lastIndex }) => lastIndex));
       this.#replayStart = new ReplayStart(lastStored, own.status().appliedIndex);
-      host.events.on('batchApplied', ({ group, index, entries }) => {
-        const current = group === id ? this.#group : undefined;
-        if (current === undefined) return;
-        this.#switchBackup.onApplied(current, host.clusterId);
-        const batch = current.log.cached(index - entries + 1, index, Infinity);
-        if (batch === undefined) return;
-        this.#tail.add(batch, Date.now());
-        this.#replayStart.onApplied(batch);
-      });
     }
+    // With shards, a follower needs the tail to tell its history from that of a clone.
+    host.events.on('batchApplied', ({ group, index, entries }) => {
+      const current = group === id ? this.#group : undefined;
+      if (current === undefined) return;
+      if (hasLog) this.#switchBackup.onApplied(current, host.clusterId);
+      const batch = current.log.cached(index - entries + 1, index, Infinity);
+      if (batch === undefined) return;
+      this.#tail.add(batch, Date.now());
+      if (hasLog) this.#replayStart.onApplied(batch);
+    });
     host.backupStatus = () => {
       const groupsAge = this.#term?.groups?.age;
       return { ...this.report.status(), ...(groupsAge !== undefined && { groupsAge }) };
@@ -254,17 +256,24 @@ export class Archiver {
   #newMember(group: RaftGroup, cluster: string, origin: Origin | undefined): MemberWork {
     const stop = new AbortController();
     const { stored, app, label, hasRandomId } = this.#options;
-    const ownLog = app.saveShards === undefined ? new OwnLog(group, this.#tail) : undefined;
+    const hasShards = app.saveShards !== undefined;
     const options = {
       cluster,
       store: stored.store,
-      ownLog,
+      ownLog: new OwnLog(group, this.#tail),
+      hasShards,
       label,
       origin,
       hasRandomId,
     };
     const check = new MemberCheck(this.#depsOf(group, stop), options);
-    return { key: historyOf(cluster, group.log.lastTerm), group, stop, check, lag: ownLog && new LogLag() };
+    return {
+      key: historyOf(cluster, group.log.lastTerm),
+      group,
+      stop,
+      check,
+      lag: hasShards ? undefined : new LogLag(),
+    };
   }
 
   #lead({ group, check }: MemberWork, history: string, key: string): TermWork {
@@ -284,6 +293,7 @@ export class Archiver {
       backup.date < Date.now() - (performance.now() - this.#startedAt);
     startLeaderWork(deps, {
       source: withoutAppData({ ...source, mayNeedOtherCode, keptAt: () => replayStart.keptAt }, log),
+      ownLog: new OwnLog(group, this.#tail),
       upload,
       groups,
       async barrier() {

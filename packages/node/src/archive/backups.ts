@@ -79,7 +79,7 @@ export class Backups {
 
   async #isDue(): Promise<boolean> {
     const [newest] = this.#backups;
-    if (newest?.version !== this.#source.version() || this.#isBroken) return true;
+    if (newest?.version !== this.#source.version() || this.#isBroken || this.#foreignCheck.needsBackup) return true;
     // A wrong clock may have dated it in the future.
     const age = Math.abs(Date.now() - newest.date);
     return (
@@ -134,7 +134,7 @@ export class Backups {
     const [version, replayBuild] = [this.#source.version(), this.#source.replayBuild?.()];
     const [previous] = this.#backups;
     const earlier = previous?.version === SHARDS ? await readPositions(archive, previous, signal) : undefined;
-    const { addOwn, onDivergence } = this.#foreignCheck;
+    const { addOwn, onDivergence, ownLog } = this.#foreignCheck;
     const shards: ResourceHeader[] = [];
     const parts = this.#source.save(signal, { onSaved: (headers) => shards.push(...headers) })[Symbol.asyncIterator]();
     try {
@@ -147,10 +147,11 @@ export class Backups {
         if (!signal.aborted && hasGoneBack(earlier ?? [], shards)) onDivergence();
         signal.throwIfAborted();
         // Before the backup exists, so that none lacks them.
-        if (shards.length > 0) await putPositions(archive, backup, shards, signal);
+        if (shards.length > 0) await putPositions(archive, backup, shards, await ownLog.newEntry(signal), signal);
       }
       addOwn(backup);
       await archive.put(backup.name, throttled(bytes(), signal), signal);
+      this.#foreignCheck.onBackup();
       this.#taken = { name: backup.name, replayBuild };
       return backup;
     } finally {

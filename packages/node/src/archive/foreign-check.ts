@@ -5,11 +5,12 @@
  * 1. A part is *foreign* if it differs from this log or from its neighbours, or is ahead of a confirmed leader. The
  *    leader then leaves the history, and deletes nothing more in it.
  * 2. A part that cannot be compared may be of a clone that still runs. Pruning waits until that has had time to leave.
- * 3. Shards have no log. Their backups are numbered, and only a leader that runs now continues those of this term.
+ * 3. Shards have no log in the archive. Each of their backups names a new entry of the directory, and is compared by
+ *    that. A clone sees only backups, so the wait of rule 2 begins with one of this leader, which is due at once.
  */
 import { type ArchiveDeps, checkIntervalOf } from './deps.js';
 import type { OwnLog } from './own-log.js';
-import type { Backup, Parts, Segment } from './parts.js';
+import { type Backup, type Parts, type Segment, SHARDS } from './parts.js';
 
 /** @limit Names of parts of its history that a leader remembers. Older parts count as known. */
 export const MAX_KNOWN_PARTS = 20_000;
@@ -21,8 +22,7 @@ const QUIET_CHECKS = 3;
 type Part = Backup | Segment;
 
 export interface ForeignCheckOptions {
-  /** Undefined with shards. */
-  readonly ownLog: OwnLog | undefined;
+  readonly ownLog: OwnLog;
   /** Resolves when this node, as the leader, has applied all entries that were committed at its call. */
   readonly barrier: () => Promise<unknown>;
   /** Called if the history has another log than this node. It fires the signal. */
@@ -32,6 +32,9 @@ export interface ForeignCheckOptions {
 /** It runs for one term of the leader. */
 export class ForeignCheck {
   readonly onDivergence: () => void;
+  readonly ownLog: OwnLog;
+  /** See rule 3. */
+  needsBackup = false;
   readonly #deps: ArchiveDeps;
   readonly #options: ForeignCheckOptions;
   /** By name, the indexes of the parts that need no check. */
@@ -39,8 +42,6 @@ export class ForeignCheck {
   /** Nor do those up to this index. */
   #floor = -1;
   #hasBegun = false;
-  /** The number of the first backup of shards that has appeared in this term. */
-  #firstNumber = Infinity;
   /** A time of `performance.now`. */
   #quietAt = 0;
 
@@ -48,10 +49,11 @@ export class ForeignCheck {
     this.#deps = deps;
     this.#options = options;
     this.onDivergence = options.onDivergence;
+    this.ownLog = options.ownLog;
   }
 
   get mayPrune(): boolean {
-    return performance.now() >= this.#quietAt;
+    return !this.needsBackup && performance.now() >= this.#quietAt;
   }
 
   /**
@@ -66,14 +68,19 @@ export class ForeignCheck {
   }
 
   /** Call it before this leader stores a part. */
-  readonly addOwn = (part: Part): void => {
-    this.#firstNumber = Math.min(this.#firstNumber, part.index);
-    this.#remember(part);
-  };
+  readonly addOwn = (part: Part): void => this.#remember(part);
+
+  /** Call it after this leader has stored a backup. */
+  onBackup(): void {
+    if (this.needsBackup) this.#postponePruning();
+    this.needsBackup = false;
+  }
 
   /** Checks the new parts of a listing, and returns whether it may be pruned. @throws after a divergence. */
   readonly check = async (listed: Parts): Promise<boolean> => {
-    if (!this.#hasBegun) this.begin(listed, true);
+    const hasShards = listed.backups.some(isOfShards);
+    // With shards, no upload has compared the end of the history.
+    if (!this.#hasBegun) this.begin({ ...listed, backups: listed.backups.slice(hasShards ? 1 : 0) }, true);
     const all = [...listed.backups, ...listed.segments.toReversed()];
     const unknown = all.filter(({ name, index }) => index > this.#floor && !this.#known.has(name));
     if (unknown.length === 0) return this.mayPrune;
@@ -86,21 +93,20 @@ export class ForeignCheck {
     if (result === 'foreign' && !signal.aborted) onDivergence();
     signal.throwIfAborted();
     if (result === 'unknown') this.#postponePruning();
-    for (const part of added) this.addOwn(part);
+    this.needsBackup ||= result === 'unknown' && hasShards;
+    for (const part of added) this.#remember(part);
     return added.length === unknown.length && this.mayPrune;
   };
 
   async #classify(added: readonly Part[], { backups, segments }: Parts): Promise<'own' | 'foreign' | 'unknown'> {
     const { archive, group, signal } = this.#deps;
-    const { ownLog } = this.#options;
-    if (ownLog === undefined) return added.some(({ index }) => index > this.#firstNumber) ? 'foreign' : 'unknown';
     const { appliedIndex } = group.status();
-    if (added.some(({ index }) => index > appliedIndex)) return 'foreign';
+    if (added.some((part) => !isOfShards(part) && part.index > appliedIndex)) return 'foreign';
     const touches = (part: Part): boolean =>
       added.some((each) => startOf(each) <= part.index && startOf(part) <= each.index);
     const near = { backups: backups.filter(touches), segments: segments.filter(touches) };
-    const { differs, matched } = await ownLog.compare(archive, near, signal);
-    if (differs) return 'foreign';
+    const { differs, matched, end } = await this.ownLog.compare(archive, near, signal);
+    if (differs || end > appliedIndex) return 'foreign';
     return added.every((part) => matched.includes(part)) ? 'own' : 'unknown';
   }
 
@@ -116,6 +122,9 @@ export class ForeignCheck {
     this.#floor = Math.max(this.#floor, oldestIndex);
   }
 }
+
+/** Its index is then a sequence number. */
+const isOfShards = (part: Part): boolean => 'version' in part && part.version === SHARDS;
 
 /** The first index of which a part knows something: that of its link, for a segment. */
 const startOf = (part: Part): number => ('first' in part ? part.first - 1 : part.index);

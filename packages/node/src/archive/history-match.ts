@@ -27,8 +27,7 @@ export async function matchHistory(
   for (const candidate of candidates.slice(0, MAX_CANDIDATES)) {
     const segments = await lastSegments(archive, candidate.id, COMPARED_SEGMENTS, signal);
     const backups = await listBackups(archive, candidate.id, signal);
-    const { differs, matched } = await ownLog.compare(archive, newestParts({ backups, segments }), signal);
-    const index = Math.max(-1, ...matched.map((part) => part.index));
+    const { differs, reached: index } = await ownLog.compare(archive, newestParts({ backups, segments }), signal);
     if (differs) foreign.push(candidate.id);
     else if (index > reached) [best, reached] = [candidate, index];
   }

@@ -5,6 +5,7 @@ import { ForkCheck } from './fork-check.js';
 import type { GroupBackups } from './group-backups.js';
 import type { LogUpload } from './log-upload.js';
 import { UPLOADS_PER_MERGE } from './merge.js';
+import type { OwnLog } from './own-log.js';
 import type { Segment } from './parts.js';
 import { Pruning } from './pruning.js';
 
@@ -15,6 +16,7 @@ const MAX_RETRY = 300_000;
 
 export interface LeaderOptions {
   readonly source: BackupSource;
+  readonly ownLog: OwnLog;
   /** Undefined with shards. */
   readonly upload: LogUpload | undefined;
   /** Undefined unless the node runs groups beside `main`. */
@@ -27,8 +29,8 @@ export interface LeaderOptions {
 
 /** Runs the leader's jobs until the signal fires. Each has its own loop, so that a slow one delays no other. */
 export function startLeaderWork(deps: ArchiveDeps, options: LeaderOptions): void {
-  const { source, upload, barrier, onDivergence } = options;
-  const foreignCheck = new ForeignCheck(deps, { ownLog: upload?.ownLog, barrier, onDivergence });
+  const { source, upload } = options;
+  const foreignCheck = new ForeignCheck(deps, options);
   const backups = new Backups(deps, source, upload, foreignCheck);
   if (upload !== undefined) void uploadLog(deps, upload, foreignCheck, options);
   void options.groups?.run(foreignCheck);

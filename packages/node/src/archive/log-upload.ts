@@ -8,11 +8,6 @@ import { COMPARED_SEGMENTS, type Comparison, newestParts, OwnLog, SEGMENT_BYTES 
 import { endOf, lastSegments, listBackups, type Parts } from './parts.js';
 import { type Entries, putSegment } from './segment.js';
 
-/** No session gets this id, so its end is an entry without an effect, which every build can apply. */
-const UNUSED_SESSION = Number.MAX_SAFE_INTEGER;
-/** Milliseconds for the commit of that entry. */
-const COMMIT_TIMEOUT = 10_000;
-
 /** Stores the applied entries as segments, during one term of the leader. */
 export class LogUpload {
   /** The last index in the archive, or before the first entry that this term stores. Undefined before `open`. */
@@ -106,10 +101,9 @@ export class LogUpload {
     return this.#tail.addedBytes - this.#addedBytes >= SEGMENT_BYTES;
   }
 
-  /** Stores an entry that is committed after the call, so no earlier copy of the cluster has it. @throws {RaftError} */
+  /** Stores an entry that is committed after the call: see `OwnLog.newEntry`. @throws {RaftError} */
   async storeNewEntry(): Promise<EntryId> {
-    const { group, signal } = this.#deps;
-    const { index } = await group.session('close', UNUSED_SESSION, { signal, timeout: COMMIT_TIMEOUT });
+    const { index } = await this.ownLog.newEntry(this.#deps.signal);
     await this.upload();
     if (this.#last !== undefined && this.#last.index >= index) return this.#last;
     throw new UnavailableError(`entry ${index} has not reached the archive`, 'not_applied');

@@ -20,8 +20,8 @@ export interface MemberOptions extends RecordOptions {
   readonly cluster: string;
   /** The id of this node's data directory. */
   readonly store: string;
-  /** Undefined with shards. */
-  readonly ownLog: OwnLog | undefined;
+  readonly ownLog: OwnLog;
+  readonly hasShards: boolean;
 }
 
 /** Finds the history of this cluster in the archive, and checks that all members share it. It runs for one era. */
@@ -110,7 +110,7 @@ export class MemberCheck {
     const candidates = marked.filter(mayBeOwn);
     const [newest] = candidates;
     if (marked.length === 1 || newest?.id === compared.own) return newest;
-    const { best, foreign = [] } = ownLog === undefined ? {} : await matchHistory(archive, candidates, ownLog, signal);
+    const { best, foreign } = await matchHistory(archive, candidates, ownLog, signal);
     for (const id of foreign) compared.foreign.add(id);
     if (best !== undefined && best === candidates.find(mayBeOwn)) compared.own = best.id;
     // A clone is at work, so a history that cannot be compared may be the one that it has just begun.
@@ -195,7 +195,7 @@ export class MemberCheck {
     if (group.isLeader || history === undefined) return !group.isLeader;
     if (startedAt < this.#expected.at) return this.#isLagging;
     const { index } = this.#expected;
-    const hasShards = this.#options.ownLog === undefined;
+    const { hasShards } = this.#options;
     const [segment] = hasShards ? [] : await lastSegments(archive, history, 1, signal);
     const [backup] = (segment?.index ?? -1) >= index ? [] : await listBackups(archive, history, signal);
     const end = endOf(backup, segment);

@@ -1,13 +1,19 @@
-import { type Archive, CorruptionError, EntryBatch, type RaftGroup } from '@lolraft/raft-core';
+import { type Archive, CorruptionError, EntryBatch, type RaftGroup, UnavailableError } from '@lolraft/raft-core';
 import { type EntryId, idIn, isSameEntry, mayPrecede } from './entry-id.js';
 import { lastIndexOf, type LogTail } from './log-tail.js';
 import { LogTree, readBackupId } from './log-tree.js';
-import type { Backup, Parts, Segment } from './parts.js';
+import { type Backup, type Parts, type Segment, SHARDS } from './parts.js';
+import { readPositions } from './positions.js';
 import { type DatedBatch, type Entries, entriesIn, readSegments } from './segment.js';
 
 export const SEGMENT_BYTES = 4 * 1024 * 1024;
 /** Several, because entries without a command can be equal in two histories. */
 export const COMPARED_SEGMENTS = 4;
+
+/** No session gets this id, so its end is an entry without an effect, which every build can apply. */
+const UNUSED_SESSION = Number.MAX_SAFE_INTEGER;
+/** Milliseconds for the commit of that entry. */
+const COMMIT_TIMEOUT = 10_000;
 
 export interface Comparison {
   /** Whether the parts differ from this node's log, or from each other. */
@@ -15,6 +21,9 @@ export interface Comparison {
   /** Those whose last entry this node has too. The others are ahead of it, damaged, or compacted here. */
   readonly matched: readonly (Backup | Segment)[];
   readonly damaged: readonly Segment[];
+  /** The last index of those that are matched, and of all intact ones. -1 without any. */
+  readonly reached: number;
+  readonly end: number;
 }
 
 /** What to compare of a history. @param segments its newest, the oldest first. */
@@ -54,6 +63,14 @@ export class OwnLog {
     return index > 0 && snapshot.index === index ? snapshot : undefined;
   }
 
+  /** Commits an entry, which no earlier copy of the cluster has. @throws {RaftError} */
+  async newEntry(signal: AbortSignal): Promise<EntryId> {
+    const { index } = await this.#group.session('close', UNUSED_SESSION, { signal, timeout: COMMIT_TIMEOUT });
+    const id = await this.idOf(index);
+    if (id === undefined) throw new UnavailableError(`entry ${index} cannot be read`, 'not_applied');
+    return id;
+  }
+
   get #snapshot(): EntryId {
     return this.#group.snapshotEntry;
   }
@@ -61,7 +78,14 @@ export class OwnLog {
   async compare(archive: Archive, parts: Parts, signal: AbortSignal): Promise<Comparison> {
     const tree = new LogTree(parts);
     const [matched, damaged] = [[] as (Backup | Segment)[], [] as Segment[]];
-    const different = { differs: true, matched, damaged };
+    let [reached, end] = [-1, -1];
+    const different = { differs: true, matched, damaged, reached, end };
+    const count = (part: Backup | Segment, index: number, isOwn: boolean | undefined): void => {
+      end = Math.max(end, index);
+      if (isOwn !== true) return;
+      matched.push(part);
+      reached = Math.max(reached, index);
+    };
     for await (const [segment, stored, link] of readSegments(archive, parts.segments, signal)) {
       if (stored instanceof CorruptionError) damaged.push(segment);
       if (stored instanceof Error) continue;
@@ -69,17 +93,20 @@ export class OwnLog {
       const isOwn = await this.#has(idIn((stored.at(-1) as DatedBatch).batch, segment.index));
       if (isOwn === false || (link !== undefined && (await this.#has(link)) === false)) return different;
       if (await this.#entriesDiffer(segment, stored)) return different;
-      if (isOwn === true) matched.push(segment);
+      count(segment, segment.index, isOwn);
     }
     for (const backup of parts.backups) {
-      const id = await readBackupId(archive, backup, signal);
+      const hasShards = backup.version === SHARDS;
+      const id = hasShards
+        ? (await readPositions(archive, backup, signal))?.[0]?.entry
+        : await readBackupId(archive, backup, signal);
       if (id === undefined) continue;
-      tree.addBackup(backup, id);
+      if (!hasShards) tree.addBackup(backup, id);
       const isOwn = await this.#has(id);
       if (isOwn === false) return different;
-      if (isOwn === true) matched.push(backup);
+      count(backup, id.index, isOwn);
     }
-    return { differs: tree.hasFork, matched, damaged };
+    return { differs: tree.hasFork, matched, damaged, reached, end };
   }
 
   /** Whether an entry is of this log. Undefined if that is not known. */

@@ -1,10 +1,16 @@
-// A backup of shards does not show where the log of each group ended. A recovery needs that, without reading it all.
+/*
+ * A backup of shards does not show where the log of each group ended. A recovery needs that, without reading it all.
+ * The first position also has the directory's entry of this backup (`foreign-check.ts`), which older builds ignore.
+ */
 import { json } from 'node:stream/consumers';
 import type { ArchivedPosition } from '@lolraft/raft-client/internal';
 import { type Archive, SnapshotNotFoundError } from '@lolraft/raft-core';
+import type { EntryId } from './entry-id.js';
 import type { Backup } from './parts.js';
 import { markKey } from './verified.js';
 import { eraOf } from '@lolraft/raft-core/internal';
+
+type StoredPosition = ArchivedPosition & { readonly entry?: EntryId };
 
 const positionsName = (backup: Backup): string => `positions/${backup.history}/${markKey(backup)}`;
 
@@ -12,9 +18,12 @@ export function putPositions(
   archive: Archive,
   backup: Backup,
   positions: readonly ArchivedPosition[],
+  entry: EntryId,
   signal: AbortSignal,
 ): Promise<void> {
-  const text = JSON.stringify(positions, ['group', 'term', 'index']);
+  const text = JSON.stringify(
+    positions.map(({ group, term, index }, i) => ({ group, term, index, ...(i === 0 && { entry }) })),
+  );
   return archive.put(positionsName(backup), [Buffer.from(`${text}\n`)], signal);
 }
 
@@ -23,9 +32,9 @@ export async function readPositions(
   archive: Archive,
   backup: Backup,
   signal: AbortSignal,
-): Promise<ArchivedPosition[] | undefined> {
+): Promise<StoredPosition[] | undefined> {
   try {
-    return (await json(archive.get(positionsName(backup), signal))) as ArchivedPosition[];
+    return (await json(archive.get(positionsName(backup), signal))) as StoredPosition[];
   } catch (error) {
     if (error instanceof SnapshotNotFoundError || error instanceof SyntaxError) return undefined;
     throw error;

@@ -1,3 +1,4 @@
+import { DEFAULT_GROUP, type GroupId, groupId } from '@lolraft/raft-core';
 import type { Contents, Service } from '../services/service.js';
 import type { Cluster } from '../world/cluster.js';
 import { attempt, WorldProcess } from '../world/world.js';
@@ -20,6 +21,11 @@ export class Side {
     this.written = [...written];
   }
 
+  /** The group whose leader writes to the archive. */
+  get archivingGroup(): GroupId {
+    return this.#service.hasShards ? groupId('directory') : DEFAULT_GROUP;
+  }
+
   /** @param pause the most milliseconds after each write. */
   async write(count: number, pause = 0): Promise<void> {
     const { world } = this.cluster;
@@ -37,8 +43,9 @@ export class Side {
     process.kill();
   }
 
-  /** Whether this side once had exactly these contents. */
+  /** Whether this side once had exactly these contents. Shards have no common point in time. */
   hasHad(contents: Contents): boolean {
+    if (this.#service.hasShards) return contents.keys().every((id) => this.written.includes(id));
     return contents.size <= this.written.length && this.written.slice(0, contents.size).every((id) => contents.has(id));
   }
 

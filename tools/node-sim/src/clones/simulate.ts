@@ -3,6 +3,7 @@
  *
  * - A restore gives a state that one of the two once had, or demands a choice.
  * - Each choice that `archive verify` names can be restored, and so can the last common point.
+ * - Neither deletes a backup that the other has taken since, in the history to which that one still writes.
  * - If both run on, each gets a history with all of its writes, which the other leaves alone. Elections add no more.
  */
 import { chooseService } from '../services/choose.js';
@@ -23,12 +24,13 @@ interface Verified {
 }
 
 export async function simulateClones(world: World): Promise<void> {
-  const service = chooseService(world, ['kvs']);
+  const service = chooseService(world, ['kvs', 'kvs-shards']);
   const cloned = world.choose('cloned', ['node', 'node', 'cluster', 'cluster', 'member']);
   const idle = world.choose('idle', ['none', 'none', 'original', 'clone']);
   const isCompacted = world.choose('compacted', ['no', 'no', 'yes']) === 'yes' && cloned !== 'member';
   const isLost = world.choose('end', ['lost', 'settled']) === 'lost';
-  const backup = { every: world.random.pick([8_000, DAY]), keep: 2 };
+  // The archive of shards gets writes only with a backup.
+  const backup = { every: world.random.pick([8_000, service.hasShards ? 45_000 : DAY]), keep: 2 };
   const settings = { name: 'shop', size: cloned === 'node' ? 1 : 3, bootstrap: 'manual', backup } as const;
   const ids: number[] = [];
   const original = new Side(new Cluster(world, settings, service.launch), service, ids);
@@ -46,6 +48,7 @@ export async function simulateClones(world: World): Promise<void> {
     clone.cluster.machine(id).copyFrom(original.cluster.machine(id));
     for (const address of clone.cuts) clone.cluster.machine(id).cuts.add(address);
   }
+  world.bucket.beforeClone = new Set(world.bucket.objects.keys());
   world.bucket.clonedHistory = world.bucket.historyOf(original.cluster.label);
   if (isCompacted) await compactAlone(clone, idle === 'clone' ? 0 : 5);
   clone.cluster.boot(copied);
@@ -78,7 +81,7 @@ async function compactAlone(side: Side, writes: number): Promise<void> {
   cluster.settings = { ...settings, backup: undefined };
   cluster.boot();
   await side.write(writes);
-  await world.until('the clone leads', () => cluster.findLeader() !== undefined);
+  await world.until('the clone leads', () => cluster.findLeader(side.archivingGroup) !== undefined);
   await world.sleep(2_000);
   for (const [id, { host }] of cluster.nodes)
     await cluster
@@ -96,8 +99,8 @@ async function settle(world: World, sides: readonly Side[], work: () => Promise<
   const before = histories();
   if (sides.length === 1 && before > 1)
     throw new Violation('false fork: a cluster without a rival has left its history');
-  for (const { cluster } of world.random.shuffled(sides)) {
-    const leader = cluster.findLeader();
+  for (const { cluster, archivingGroup } of world.random.shuffled(sides)) {
+    const leader = cluster.findLeader(archivingGroup);
     const id = cluster.ids.find((each) => cluster.nodes.get(each) === leader) ?? 'n1';
     if (world.random.chance(0.5)) await cluster.stop(id);
     else cluster.crash(id);
@@ -108,6 +111,8 @@ async function settle(world: World, sides: readonly Side[], work: () => Promise<
   // Two idle clusters may have had the same log until now.
   if (histories() > (before === 1 ? 3 : before))
     throw new Violation(`restless histories: ${before} have become ${histories()} after an election`);
+  if (new Set(sides.map(({ cluster }) => world.bucket.historyOf(cluster.label))).size < sides.length)
+    throw new Violation('shared history: both clusters have their last backup in one');
   world.count('new history', histories() - 1);
 }
 

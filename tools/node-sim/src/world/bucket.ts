@@ -24,6 +24,8 @@ export class Bucket {
   mayLackRecords = false;
   /** A cluster and its clone both count as the owner of this history. */
   clonedHistory: string | undefined;
+  /** The names of the objects that both have in common. */
+  beforeClone: ReadonlySet<string> = new Set();
   deletes = 0;
   backups = 0;
   readonly random: SimRandom;
@@ -48,6 +50,13 @@ export class Bucket {
   moveAway(history: string): void {
     this.log(`backups/${history} is moved away`);
     for (const name of this.names(`backups/${history}/`)) this.objects.delete(name);
+  }
+
+  mayDelete(cluster: string, name: string): boolean {
+    const [owner, [folder, history]] = [this.objects.get(name)?.owner ?? cluster, name.split('/')];
+    if (owner === cluster) return true;
+    if (history !== this.clonedHistory) return false;
+    return folder !== 'backups' || this.beforeClone.has(name) || this.historyOf(owner) !== history;
   }
 
   /** The history to which a cluster has last added a backup. */
@@ -111,10 +120,7 @@ export class BucketArchive implements Archive {
   delete(name: string, signal?: AbortSignal): Promise<void> {
     const { objects } = this.#bucket;
     return this.#request('delete', name, signal, () => {
-      if (
-        (objects.get(name)?.owner ?? this.#owner) !== this.#owner &&
-        name.split('/')[1] !== this.#bucket.clonedHistory
-      )
+      if (!this.#bucket.mayDelete(this.#owner, name))
         this.#process.kernel.violate('foreign delete', `${this.#owner} deletes ${name} of another cluster`);
       if (objects.delete(name)) this.#bucket.deletes++;
     });

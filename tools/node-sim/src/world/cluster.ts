@@ -107,10 +107,10 @@ export class Cluster<N extends RunningNode = RunningNode> {
     return this.machines.find((each) => each.id === id) as Machine;
   }
 
-  /** Without shards: the node that leads the highest term. */
-  findLeader(): N | undefined {
+  /** The node that leads the highest term of a group. */
+  findLeader(id = DEFAULT_GROUP): N | undefined {
     const termOf = ({ host }: N): number => {
-      const group = host.groups.get(DEFAULT_GROUP);
+      const group = host.groups.get(id);
       return group?.consensusState.role === 'leader' && group.failure === undefined ? group.consensusState.term : 0;
     };
     return this.running.filter((node) => termOf(node) > 0).sort((a, b) => termOf(b) - termOf(a))[0];
