@@ -1,15 +1,17 @@
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { text } from 'node:stream/consumers';
+import { buffer, text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
 import { type RaftApp, RESTORE_GAP } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { run } from '@lolraft/raftctl';
 import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';
+import { namesIn } from '@lolraft/tool-storage-testkit/suites';
 import { expect } from 'chai';
 import { type RaftAppNode, type RaftAppStartOptions, start } from 'lolraft';
 import { afterEach, beforeEach, describe, it } from 'mocha';
+import { bucketArchive, S3_ENDPOINT } from './archive/locations.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 /** The groups whose app fails to take a snapshot, and those whose serving instance cannot be made. */
@@ -322,6 +324,72 @@ describe('the backup of a cluster with groups', function () {
     const common = /restore to before (\d+)/.exec(said)?.[1] ?? '';
     expect(await restoreAndRead('--before', common)).to.deep.equal(['', 'of anna', 'of bert']);
   });
+
+  it('restores each group from a real bucket, and refuses the fork of a clone there', async function () {
+    if (S3_ENDPOINT === '') this.skip();
+    await using bucket = await bucketArchive();
+    await using stack = new AsyncDisposableStack();
+    const { env } = process;
+    process.env = { ...env, ...Object.fromEntries(bucket.environment.map((each) => each.split('='))) };
+    stack.defer(async () => {
+      await Promise.all(IDS.map((id) => cluster.stop(id)));
+      process.env = env;
+    });
+    const { archive, location: to } = bucket;
+    const tenants = Array.from({ length: 10 }, (_, i) => `t${i}`);
+    const options = backup({ to, every: '2s', prune: false });
+    const live = async (value: string): Promise<void> => {
+      await Promise.all(['main', ...tenants].map((group) => write(group, `${value} ${group}`)));
+      const since = Date.now();
+      const isNew = (name: string): boolean => Number.parseInt(path.posix.basename(name), 10) > since;
+      // The first of two may have been read before the write.
+      await until(async () => {
+        const saved = (await namesIn(archive, 'groups/')).filter((name) => /-\d+$/.test(name) && isNew(name));
+        return tenants.every((group) => saved.filter((name) => name.includes(`/${group}/`)).length >= 2);
+      }, 'new backups of all groups');
+    };
+    const restoredValues = async (...flags: string[]): Promise<string> => {
+      await restore([to, ...flags]);
+      const value = (await read('main')).replace(' main', '');
+      for (const group of tenants) expect(await read(group, 'n2')).to.equal(`${value} ${group}`);
+      await loseAllDisks();
+      return value;
+    };
+    await setMembers(IDS);
+    await startAll(options);
+    await createWithData(...tenants);
+    await live('common');
+    await until(async () => (await namesIn(archive, 'verified/')).length > 0, 'main is archived');
+    await Promise.all(IDS.map((id) => cluster.stop(id)));
+    for (const copy of ['original', 'clone'])
+      for (const id of IDS) cpSync(cluster.path(id), cluster.path(`${copy}-${id}`), { recursive: true });
+    await loseAllDisks();
+    expect(await restoredValues()).to.equal('common');
+
+    // Neither sees the other's objects, as in the time before a leader's check.
+    const common = new Set(await namesIn(archive, ''));
+    const hidden = new Map<string, Buffer>();
+    for (const copy of ['original', 'clone']) {
+      for (const name of (await namesIn(archive, '')).filter((each) => !common.has(each))) {
+        hidden.set(name, await buffer(archive.get(name)));
+        await archive.delete(name);
+      }
+      for (const id of IDS) renameSync(cluster.path(`${copy}-${id}`), cluster.path(id));
+      await startAll(options);
+      await live(copy);
+      await loseAllDisks();
+    }
+    for (const [name, bytes] of hidden) await archive.put(name, [bytes]);
+    expect((await raftctl('archive', 'verify', to)).code).to.equal(1);
+    const starting = startAll({ bootstrap: 'manual' });
+    const { code, said } = await raftctl('init', '--from', to);
+    expect([code === 0, said.includes('has different logs')], said).to.deep.equal([false, true]);
+    await Promise.all([succeeds('init'), starting]);
+    await loseAllDisks();
+    const values: string[] = [];
+    for (const [name] of said.matchAll(/[\w-]+@[\w-]+/g)) values.push(await restoredValues('--cluster', name));
+    expect(values, said).to.have.members(['original', 'clone']);
+  }).timeout(300_000);
 
   it('prunes no group while the history has a part that may be of a clone', async () => {
     await startAll({ ...backup({ every: '200ms', keep: 2, logInterval: 1_000 }), groups: ['anna'] });
