@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
 import { type RaftApp, RESTORE_GAP } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { run } from '@lolraft/raftctl';
+import { FsArchive } from '@lolraft/snapshot-fs';
 import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';
 import { namesIn } from '@lolraft/tool-storage-testkit/suites';
 import { expect } from 'chai';
@@ -263,6 +265,21 @@ describe('the backup of a cluster with groups', function () {
     writeFileSync(path.join(cluster.path('archive'), first ?? ''), 'damaged');
     const { code, said } = await raftctl('archive', 'verify', cluster.path('archive'));
     expect([code, said.includes(`${path.basename(first ?? '')} is damaged`)], said).to.deep.equal([1, true]);
+  });
+
+  it('does not count a damaged backup of a group that it may not delete', async () => {
+    await startAll();
+    await createWithData('anna');
+    await cluster.stop('n1');
+    class Truncating extends FsArchive {
+      override async put(...[name, source, signal]: Parameters<FsArchive['put']>): Promise<void> {
+        const bytes = await buffer(Readable.from(source));
+        await super.put(name, [/^groups.*-\d+$/.test(name) ? bytes.subarray(0, -1) : bytes], signal);
+      }
+    }
+    await startAll(backup({ to: new Truncating(cluster.path('archive')), prune: false, logInterval: 20 }));
+    await until(() => backupsOf('anna').length > 5, 'further attempts', 30_000);
+    expect((await raftctl('status')).said).to.include('gets no backup of group anna');
   });
 
   it('names a missing role as the cause', async () => {

@@ -295,6 +295,8 @@ export class GroupBackups {
       const others = (): ScheduledBackup[] => this.#of(id).backups.filter(({ name }) => name !== backup.name);
       await verifyBackupBytes(throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
         this.#of(id).backups = others();
+        // An audit lists it again, so its age must not end the attempts.
+        job.changedAt ??= -Infinity;
         if (isDamage(error) && schedule.prune) await archive.delete(backup.name, signal);
         throw error;
       });
