@@ -342,6 +342,7 @@ describe('the backup of a cluster with groups', function () {
     expect(await restoreAndRead('--before', common)).to.deep.equal(['', 'of anna', 'of bert']);
   });
 
+  // It needs an S3 server at LOL_S3_ENDPOINT.
   it('restores each group from a real bucket, and refuses the fork of a clone there', async function () {
     if (S3_ENDPOINT === '') this.skip();
     await using bucket = await bucketArchive();
