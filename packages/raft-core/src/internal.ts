@@ -52,7 +52,8 @@ export {
 } from './model/service.js';
 export { Forwarder } from './node/calls/forwarder.js';
 export { failedChecks } from './node/calls/host-problems.js';
-export { eraOf, firstTermOfNextEra, positionAt } from './model/era.js';
+export { eraOf, positionAt } from './model/era.js';
+export { EARLIEST_DATE, termsByDate, trustedDate } from './model/trusted-date.js';
 export { MAX_CLOCK_SKEW } from './model/removals.js';
 export type { FencedSurvivor, Inspected } from './consensus/recovery/forced-recovery.js';
 export { wasRestored, importSnapshot } from './node/bootstrap/restore.js';
@@ -147,6 +148,7 @@ export { holdsLease } from './consensus/reads/lease.js';
 export { AwakeClock } from './node/awake-clock.js';
 export { DEFAULT_HOST_LIMITS, hostLimits, MAX_ENTRY_BYTES } from './node/limits.js';
 export { DEFAULT_COMPACTION } from './node/snapshots/compaction-options.js';
+export { termAfterRecovery } from './consensus/recovery/forced-recovery.js';
 export { RESTORE_TERM_GAP } from './consensus/election/first-entries.js';
 export { drawHex128, drawStoreId } from './model/ids.js';
 export { grants, roleOf, isForwardable, ACCESS_ROLES } from './model/access.js';

@@ -1,17 +1,20 @@
 // The gap of a restore depends only on its backup, so two restores of one cluster would begin at the same numbers.
 // On every path, a single member stores the backup. It can therefore use its archive and its clock to skip more.
 import { type Archive, changeSnapshot, RESTORE_GAP, type RestoreChange, type RestoreSource } from '@lolraft/raft-core';
-import { raceAbort, readResourceHeader, RESTORE_TERM_GAP } from '@lolraft/raft-core/internal';
+import {
+  EARLIEST_DATE,
+  raceAbort,
+  readResourceHeader,
+  RESTORE_TERM_GAP,
+  termsByDate,
+  trustedDate,
+} from '@lolraft/raft-core/internal';
 import { listBackups, SHARDS } from '../archive/parts.js';
 import { isDamage } from '../archive/segment.js';
 import type { Log } from '../log/log.js';
 
-/** The dates that a clock is trusted to show. A wrong one must not use up the safe integers, or an era of terms. */
-const EARLIEST = Date.UTC(2026, 0);
-const LATEST = Date.UTC(2112, 0);
-/** The average rates that an earlier restore may have had. The gaps of indexes and terms assume the same. */
+/** The average rate that an earlier restore may have had. The gap of indexes assumes the same. */
 const INDEXES_PER_MS = 10;
-const MS_PER_TERM = 1_000;
 /** Milliseconds after which the archive counts as unreadable. */
 const TIMEOUT = 15_000;
 
@@ -32,14 +35,14 @@ export function aboveEarlierRestores(
   now: number,
   archivedTerm = 0,
 ): Required<Pick<RestoreChange, 'index' | 'term'>> {
-  const elapsed = Math.min(Math.max(now, EARLIEST), LATEST) - EARLIEST;
+  const elapsed = trustedDate(now) - EARLIEST_DATE;
   return {
     index(withGap) {
       const least = Math.max(withGap, archived + RESTORE_GAP);
       // Rounding gives earlier and later backups of a cluster the same base.
-      return Math.ceil(least / RESTORE_GAP) * RESTORE_GAP + Math.floor(elapsed * INDEXES_PER_MS);
+      return Math.ceil(least / RESTORE_GAP) * RESTORE_GAP + elapsed * INDEXES_PER_MS;
     },
-    term: (term) => Math.max(term, archivedTerm && archivedTerm + RESTORE_TERM_GAP) + Math.floor(elapsed / MS_PER_TERM),
+    term: (term) => Math.max(term, archivedTerm && archivedTerm + RESTORE_TERM_GAP) + termsByDate(now),
   };
 }
 

@@ -11,7 +11,7 @@ export interface Timer {
 export interface Clock {
   /** Monotonic, fractional milliseconds from an arbitrary origin. Unaffected by changes to the wall clock. */
   now(): number;
-  /** Milliseconds since 1970. It only dates the removal of a member. Default: the date of the system. */
+  /** Milliseconds since 1970. It dates removals of members, and recoveries. Default: the date of the system. */
   date?(): number;
   /** A number in [0, 1). Not for secrets. */
   random(): number;

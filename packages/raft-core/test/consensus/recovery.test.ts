@@ -103,6 +103,17 @@ describe('rule 26: a forced recovery', () => {
     expect(eraOf(net.node('a').state.log.lastTerm)).to.equal(1);
   });
 
+  it('continues at a higher term than an earlier recovery from the same era', () => {
+    const termAt = (date: number): number => {
+      const net = new Net(['a', 'b'], { date: () => date });
+      net.elect('a');
+      net.sync('a');
+      force(net, 'a');
+      return net.node('a').state.term;
+    };
+    expect(termAt(Date.UTC(2030, 0, 1, 0, 1)) - termAt(Date.UTC(2030, 0))).to.equal(60);
+  });
+
   it('stops an old majority that reaches only a follower', () => {
     const net = recovered();
     for (const id of 'cde') net.uncut('b', id);

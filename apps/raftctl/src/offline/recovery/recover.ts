@@ -3,7 +3,7 @@ import { lstat, mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { SCHEMES } from '@lolraft/cli/internal';
 import { existingFormat } from '@lolraft/data-directory';
-import { aboveEarlierRestores, writeOrigin } from '@lolraft/node/internal';
+import { writeOrigin } from '@lolraft/node/internal';
 import {
   type ClusterId,
   clusterId,
@@ -33,13 +33,12 @@ import {
   decodeConfiguration,
   encodeConfiguration,
   findMember,
-  firstTermOfNextEra,
   importSnapshot,
   isBlank,
   MAX_REMOVED,
   membersOf,
-  RESTORE_TERM_GAP,
   tagged,
+  termAfterRecovery,
   validateConfiguration,
 } from '@lolraft/raft-core/internal';
 import { syncDirectory } from '@lolraft/storage-kit';
@@ -150,7 +149,8 @@ export async function recover(
         const first = withSettingsOf(configuration, snapshot.configuration);
         const record = await copySnapshot(snapshot, first, owner, paths.snapshots, snapshots);
         // Its vote was for a candidate of another cluster.
-        await target.write([{ group, snapshot: record, hardState: { term: termAfter(term), votedFor: undefined } }]);
+        const hardState = { term: termAfterRecovery(term, Date.now()), votedFor: undefined };
+        await target.write([{ group, snapshot: record, hardState }]);
         let { time } = snapshot;
         for await (const batch of survivor.entries(surviving)) {
           await target.write([{ group, entries: withMembers(batch, configuration) }]);
@@ -182,11 +182,6 @@ export async function recover(
   } finally {
     await survivor.close();
   }
-}
-
-/** A new era, as in an online recovery. The clock tells two recoveries from one cluster apart, as for restores. */
-function termAfter(term: number): number {
-  return aboveEarlierRestores(0, Date.now()).term(firstTermOfNextEra(term) + RESTORE_TERM_GAP);
 }
 
 async function refuseExisting(into: string): Promise<void> {

@@ -6,6 +6,7 @@ import { InvalidArgumentError, UnavailableError } from '../../model/errors.js';
 import type { NodeId, StoreId } from '../../model/ids.js';
 import { dateRemovals, recordReturns } from '../../model/removals.js';
 import { isNumbered } from '../../model/replica-ids.js';
+import { termsByDate } from '../../model/trusted-date.js';
 import { catchUpTerm } from '../election/election.js';
 import { RESTORE_TERM_GAP } from '../election/first-entries.js';
 import { isVoter } from '../quorum.js';
@@ -92,10 +93,18 @@ export function planRecovery(s: Readonly<ConsensusState>, address: string, recov
   const configuration = validateConfiguration(recordReturns({ ...dated, learners: [...learners, ...kept] }));
   const commands = recovery.commands.map((payload) => ({ kind: EntryKind.Command, session: 0, sequence: 0, payload }));
   return {
-    // By this gap, the first leader knows that the app's `commandAfterRestore` is due.
-    term: term + RESTORE_TERM_GAP,
+    term: termAfterRecovery(recovery.term, identity.date?.(node) ?? 0),
     entries: EntryBatch.pack(log.lastIndex + 1, term, log.lastTime, [configurationEntry(configuration), ...commands]),
   };
+}
+
+/**
+ * The term of the replica that a recovery continues, online or from a data directory. By the gap, the first leader
+ * knows that the app's `commandAfterRestore` is due. The date tells two recoveries from one era apart.
+ * @throws {InvalidArgumentError}
+ */
+export function termAfterRecovery(term: number, now: number): number {
+  return firstTermOfNextEra(term) + RESTORE_TERM_GAP + termsByDate(now);
 }
 
 /**
