@@ -11,7 +11,7 @@
 //    and if the leader lacks its state. A restore raises the state to `LONG_REVISIONS` if the archive has one.
 // 5. Shards always get long numbers. A group may take over the keys of a lost one, whose revisions it cannot know.
 import { CLUSTER_VERSION, type RestoreCommand } from '@lolraft/raft-core';
-import { invariant } from '@lolraft/raft-core/internal';
+import { EARLIEST_DATE, invariant, trustedDate } from '@lolraft/raft-core/internal';
 
 /** The first byte of the command. No message of Protocol Buffers and no envelope begins with it. */
 const MARK = 1;
@@ -19,10 +19,7 @@ const COMMAND_BYTES = 9;
 
 /** The first revision with 15 digits. */
 export const LONG_REVISIONS = 1e14;
-/** The times that a clock is trusted to show, in milliseconds since 1970. The latest leaves 2^52 revisions. */
-const EARLIEST = Date.UTC(2026, 0);
-const LATEST = Date.UTC(2112, 0);
-/** The short number at `EARLIEST`. It is above the revisions of an imported etcd, which may be years older. */
+/** The short number at `EARLIEST_DATE`. It is above the revisions of an imported etcd, which may be years older. */
 const FIRST_SHORT = 4e12;
 const SHORT_PER_MS = 35;
 const LONG_PER_MS = 1_000;
@@ -35,8 +32,8 @@ const GAP = 2 ** 40;
  * @param now in milliseconds since 1970.
  */
 export function newRevisionsCommand(now: number, length: 'short' | 'long'): RestoreCommand {
-  const time = Math.min(Math.max(now, EARLIEST), LATEST);
-  const number = length === 'long' ? time * LONG_PER_MS : FIRST_SHORT + (time - EARLIEST) * SHORT_PER_MS;
+  const time = trustedDate(now);
+  const number = length === 'long' ? time * LONG_PER_MS : FIRST_SHORT + (time - EARLIEST_DATE) * SHORT_PER_MS;
   invariant(number >= LONG_REVISIONS === (length === 'long'), 'a number of new revisions has the wrong length');
   const payload = Buffer.alloc(COMMAND_BYTES, MARK);
   payload.writeBigUInt64LE(BigInt(number), 1);
