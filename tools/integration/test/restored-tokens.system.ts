@@ -4,8 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { LockClient } from '@lolraft/lock-client';
 import { listBackups } from '@lolraft/node/internal';
+import { RaftClient } from '@lolraft/raft-client';
+import { termAfterRecovery, termsByDate } from '@lolraft/raft-core/internal';
 import { FsArchive } from '@lolraft/snapshot-fs';
-import { freePorts, LocalCluster, ServerProcess, until } from '@lolraft/tool-process-kit';
+import { freePorts, isListening, LocalCluster, ProcessCluster, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { defineApp, type NodeOptions, start } from 'lolraft';
@@ -63,20 +65,65 @@ describe('fencing tokens after data was lost', function () {
     expect(tokens).to.deep.equal([...new Set(tokens)].sort((a, b) => a - b));
   });
 
-  it('of lock rise above a recovery that a directory or backup has missed, by one more restore', async () => {
+  it('of lock rise above the restores and recoveries that a directory or backup has missed', async () => {
     const saveAs = (name: string) => () => run('lock', 'snapshot', 'save', nodes.path(name), '--endpoints', n1);
     const restoring = (name: string): string[] => ['--restore', nodes.path(name)];
-    await grants('old', [], saveAs('first.backup'));
-    await grants('restored', restoring('first.backup'));
-    for (const into of ['recovered', 'recovered-again']) await recover('restored', into);
-    const highest = Math.max(...(await grants('recovered')));
-    for (const [name, flags] of [
-      ['recovered-again', []],
-      ['restored-again', restoring('first.backup')],
-    ] as const) {
-      await grants(name, [...flags], saveAs(`${name}.backup`));
-      expect(Math.min(...(await grants(`${name}-final`, restoring(`${name}.backup`))))).to.be.above(highest);
-    }
+    const tokens = await grants('old', [], saveAs('first.backup'));
+    const recovering = async (from: string, into: string): Promise<void> => {
+      await recover(from, into);
+      tokens.push(...(await grants(into)));
+    };
+    tokens.push(...(await grants('restored', restoring('first.backup'), saveAs('second.backup'))));
+    await recovering('restored', 'recovered');
+    await recovering('restored', 'recovered-again');
+    tokens.push(...(await grants('after-a-recovery', restoring('first.backup'))));
+    tokens.push(...(await grants('from-the-second', restoring('second.backup'))));
+    tokens.push(...(await grants('after-two-restores', restoring('first.backup'))));
+    await recovering('old', 'missed-all');
+    // A restart continues from the snapshot, or replays the command.
+    tokens.push(...(await grants('missed-all')));
+    expect(tokens).to.deep.equal([...new Set(tokens)].sort((a, b) => a - b));
+    expect(tokens.at(-1), 'no gap puts them ahead of the clock').to.be.below(Date.now() * 1_000);
+  });
+
+  it('of lock and of leaders rise with an online recovery, also above a recovery that it has missed', async () => {
+    await using cluster = await new ProcessCluster().add('n1', 'n2');
+    await cluster.startAll(({ id }) => cluster.serveCommand(programOf('lock'), id));
+    const { address, dataDir } = cluster.node('n1');
+    const grant = async (): Promise<number> => {
+      await using client = new LockClient({
+        transport: new WsClientTransport(),
+        endpoints: [address],
+        timeout: 60_000,
+      });
+      return (await client.acquire('a')).token;
+    };
+    const termNow = async (): Promise<number> => {
+      await using client = new RaftClient({ transport: new WsClientTransport(), endpoints: [address], session: false });
+      return (await client.status(address)).term;
+    };
+    const tokens = [await grant()];
+    await run('lock', 'snapshot', 'save', nodes.path('backup'), '--endpoints', address);
+    for (const id of ['n2', 'n1']) await cluster.kill(id);
+    cpSync(dataDir, nodes.path('survivor'), { recursive: true });
+    cluster.wipe('n1');
+    await run('raftctl', 'recover', nodes.path('survivor'), '--into', dataDir, '--yes-i-know');
+    await cluster.start('n1');
+    tokens.push(await grant());
+    const missed = await termNow();
+    await cluster.kill('n1');
+
+    cluster.wipe('n1');
+    cpSync(nodes.path('survivor'), dataDir, { recursive: true });
+    await cluster.launch('n1');
+    await until(() => isListening(cluster.node('n1').port), 'the survivor listens');
+    await until(() => termsByDate(Date.now()) > missed - termAfterRecovery(0, 0), 'the clock is ahead of the terms');
+    await run('raftctl', 'recover', '--host', 'n2', '--yes-i-know', '--endpoints', address);
+    tokens.push(await grant());
+    expect(await termNow()).to.be.above(missed);
+    await cluster.kill('n1');
+    tokens.push(...(await grants('restored', ['--restore', nodes.path('backup')])));
+    expect(tokens).to.deep.equal([...new Set(tokens)].sort((a, b) => a - b));
   });
 
   it('are chosen by one of the members that have the option restore, also by one with a single transport', async () => {

@@ -25,7 +25,7 @@ import { encodeState } from './snapshot/encode-state.js';
 import { decided } from './state/acquire.js';
 import { runQuery, sessionInfo } from './state/query.js';
 import { execute } from './state/machine.js';
-import { applyRecovery, isRecoveryCommand, recoveryCommand } from './state/recovery.js';
+import { applyRecovery, isRecoveryCommand, recoveryCommand, takeToken } from './state/recovery.js';
 import { Store } from './state/store.js';
 
 export interface LockAppOptions {
@@ -65,8 +65,7 @@ export class LockApp implements RaftApp {
   /** @throws {UnknownEntryError} if this build cannot decode a command. Skipping it would make replicas diverge. */
   apply(commands: readonly AppliedCommand[]): Uint8Array[] {
     return commands.map(({ index, term, payload }) => {
-      // Tokens must also be above those of entries that a recovery has lost.
-      const position = { index: positionAt(index, term), term };
+      const position = { index: takeToken(this.#store, positionAt(index, term), payload), term };
       if (isRecoveryCommand(payload)) {
         this.#onEvents(position.index, applyRecovery(this.#store, position));
         return new Uint8Array();
@@ -78,8 +77,8 @@ export class LockApp implements RaftApp {
   }
 
   /** @internal */
-  commandAfterRestore(term = 0): RestoreCommand {
-    return recoveryCommand(term);
+  commandAfterRestore(): RestoreCommand {
+    return recoveryCommand(Date.now());
   }
 
   /** @throws {ProtocolError | UnknownEntryError} if the bytes are not a valid query. */
@@ -107,7 +106,8 @@ export class LockApp implements RaftApp {
    */
   async install(snapshot: StoredSnapshot | undefined): Promise<void> {
     this.#store = snapshot === undefined ? Store.empty() : await decodeState(snapshot.read(), this.#slices());
-    this.#onEvents(positionAt(snapshot?.index ?? 0, snapshot?.term ?? 0), [{ type: 'reset' }]);
+    const last = this.#store.tokens?.last ?? positionAt(snapshot?.index ?? 0, snapshot?.term ?? 0);
+    this.#onEvents(last, [{ type: 'reset' }]);
   }
 
   /** @throws {RaftError} if this node cannot decode the command. */

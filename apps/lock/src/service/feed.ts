@@ -13,7 +13,7 @@ export class LockFeed {
     for (const watcher of this.#watchers) watcher(index, events);
   };
 
-  /** The position (see `positionAt`) of the last command or snapshot that produced events. */
+  /** The token (see `takeToken`) of the last command or snapshot that produced events. */
   get index(): number {
     return this.#index;
   }

@@ -10,7 +10,7 @@ export type SessionId = string & { readonly [brand]: 'SessionId' };
 export type RequestId = number & { readonly [brand]: 'RequestId' };
 
 /**
- * Fencing token: `positionAt` of the grant. A later grant of the same object has a larger token, even if the object
+ * Fencing token: see `takeToken`. A later grant of the same object has a larger token, even if the object
  * was deleted in between. Only shared holders that were granted together have the same token.
  */
 export type Token = number & { readonly [brand]: 'Token' };

@@ -1,7 +1,13 @@
 import { ItemSplitter, TimeSlicer } from '@lolraft/app/parts';
 import { UnknownEntryError } from '@lolraft/raft-core';
 import type { Store } from '../state/store.js';
-import { MAX_ITEM_BYTES, STATE_VERSION, VERSION_WITHOUT_CHECKPOINTS, VERSION_WITHOUT_RECOVERY } from './format.js';
+import {
+  MAX_ITEM_BYTES,
+  STATE_VERSION,
+  VERSION_WITHOUT_CHECKPOINTS,
+  VERSION_WITHOUT_RECOVERY,
+  VERSION_WITHOUT_TOKENS,
+} from './format.js';
 import { StateBuilder } from './state-builder.js';
 
 /**
@@ -18,6 +24,7 @@ export async function decodeState(
     checkVersion(version);
     if (version > VERSION_WITHOUT_CHECKPOINTS) builder.expectCheckpoints();
     if (version > VERSION_WITHOUT_RECOVERY) builder.markRecovered();
+    if (version > VERSION_WITHOUT_TOKENS) builder.expectTokens();
   }, MAX_ITEM_BYTES);
   for await (const chunk of source) {
     for (const item of items.add(chunk)) {

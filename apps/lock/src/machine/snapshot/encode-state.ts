@@ -13,8 +13,10 @@ import {
   sessionItem,
   STATE_VERSION,
   stakeItem,
+  tokensItem,
   VERSION_WITHOUT_CHECKPOINTS,
   VERSION_WITHOUT_RECOVERY,
+  VERSION_WITHOUT_TOKENS,
 } from './format.js';
 
 /**
@@ -22,8 +24,14 @@ import {
  * iteration, so pass a clone.
  */
 export function encodeState(store: Store): Generator<Uint8Array, void, undefined> {
-  const version = store.trees.checkpoints.size === 0 ? VERSION_WITHOUT_CHECKPOINTS : VERSION_WITHOUT_RECOVERY;
-  return itemPieces(store.isRecovered ? STATE_VERSION : version, itemsOf(store));
+  return itemPieces(versionOf(store), itemsOf(store));
+}
+
+/** The lowest version that can hold the state. */
+function versionOf({ trees, isRecovered, tokens }: Store): number {
+  if (tokens !== undefined) return STATE_VERSION;
+  if (isRecovered) return VERSION_WITHOUT_TOKENS;
+  return trees.checkpoints.size === 0 ? VERSION_WITHOUT_CHECKPOINTS : VERSION_WITHOUT_RECOVERY;
 }
 
 function item<T>(shape: Shape<T>, value: T): Uint8Array {
@@ -32,7 +40,7 @@ function item<T>(shape: Shape<T>, value: T): Uint8Array {
   return writer.finish();
 }
 
-function* itemsOf({ trees, clock, isRecovered }: Store): Generator<Uint8Array, void, undefined> {
+function* itemsOf({ trees, clock, isRecovered, tokens }: Store): Generator<Uint8Array, void, undefined> {
   const { namespaces, sessions, objects, stakes, claims, checkpoints } = trees;
   yield item(head, {
     namespaces: namespaces.size,
@@ -42,6 +50,7 @@ function* itemsOf({ trees, clock, isRecovered }: Store): Generator<Uint8Array, v
     claims: claims.size,
   });
   if (checkpoints.size > 0 || isRecovered) yield item(clockItem, { clock, checkpoints: checkpoints.size });
+  if (tokens !== undefined) yield item(tokensItem, tokens);
   for (const namespace of namespaces.values()) yield item(namespaceItem, namespace);
   for (const session of sessions.values()) yield item(sessionItem, session);
   for (const object of objects.values()) yield item(objectItem, object);

@@ -5,7 +5,7 @@ import { hex128, list, number, optional, struct, text, union } from '../codec/sh
 import { kind, quotas, request, want } from '../codec/shapes.js';
 import type { SessionId } from '../model/ids.js';
 import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
-import type { Claim } from '../state/records.js';
+import type { Claim, TokenState } from '../state/records.js';
 
 /**
  * The snapshot format. It consists of these items, as `itemPieces` of app/parts writes them:
@@ -14,6 +14,7 @@ import type { Claim } from '../state/records.js';
  * |---|---|
  * | head, 1 | the number of items of each other kind |
  * | clock, 1, since version 2 | the lease clock, and the number of checkpoints |
+ * | tokens, 1, since version 4 | the skip of tokens, and the last token |
  * | namespace, by name | name, custom quotas |
  * | session, by id | number, id, namespace, owner, ttlMs, epoch, floor |
  * | object, by namespace and name | number, namespace, name, kind, size |
@@ -25,11 +26,12 @@ import type { Claim } from '../state/records.js';
  * All other state (counts, queues) is derived from these items. The encoding depends only on the state: members that
  * have the same state write the same bytes, regardless of their history.
  */
-export const STATE_VERSION = 3;
+export const STATE_VERSION = 4;
 /**
- * Only a recovered state has version 3, which allows a clock item without checkpoints. Builds before cluster version 7
- * must refuse that state, because they would grant lower tokens.
+ * A state that only builds before cluster version 11 have recovered. It allows a clock item without checkpoints.
+ * Builds before cluster version 7 must refuse that state, because they would grant lower tokens.
  */
+export const VERSION_WITHOUT_TOKENS = 3;
 export const VERSION_WITHOUT_RECOVERY = 2;
 /** A state without checkpoints is written in this version. Every release does so, and their bytes must agree. */
 export const VERSION_WITHOUT_CHECKPOINTS = 1;
@@ -54,6 +56,8 @@ export const head = struct<Head>({
 });
 
 export const clockItem = struct({ clock: number(), checkpoints: number() });
+
+export const tokensItem = struct<TokenState>({ skip: number(), last: number() });
 
 export const checkpointItem = struct({ id: hex128<SessionId>(), deadline: number() });
 

@@ -16,6 +16,7 @@ import {
   objectItem,
   sessionItem,
   stakeItem,
+  tokensItem,
 } from './format.js';
 
 /**
@@ -35,10 +36,15 @@ export class StateBuilder {
   readonly #sessions = new Map<number, Session>();
   readonly #objects = new Map<number, { key: string; object: LockObject }>();
   #ended = false;
+  #hasTokens = false;
 
   /** Called before the first item if the state has a version with checkpoints. */
   expectCheckpoints(): void {
     this.#checkpoints = undefined;
+  }
+
+  expectTokens(): void {
+    this.#hasTokens = true;
   }
 
   markRecovered(): void {
@@ -51,6 +57,7 @@ export class StateBuilder {
     const expected = this.#head;
     if (expected === undefined) this.#head = head.read(reader);
     else if (this.#checkpoints === undefined) this.#addClock(reader);
+    else if (this.#hasTokens && this.#store.tokens === undefined) this.#store.tokens = tokensItem.read(reader);
     else if (this.#read.namespaces < expected.namespaces) this.#addNamespace(reader);
     else if (this.#read.sessions < expected.sessions) this.#addSession(reader);
     else if (this.#read.objects < expected.objects) this.#addObject(reader);

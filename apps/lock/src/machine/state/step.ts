@@ -9,7 +9,7 @@ import type { Store } from './store.js';
 /** The context for applying one command. */
 export class Step {
   readonly store: Store;
-  /** Position of the command (see `positionAt`): the token of every grant that it makes. */
+  /** The number of the command (see `takeToken`): the token of every grant that it makes. */
   readonly index: number;
   /** The term of the command's log entry. */
   readonly term: number;

@@ -3,6 +3,8 @@ import { mutantsOf, type Mutant } from '../../mutant.js';
 const core = mutantsOf('packages/raft-core/src/consensus');
 const lock = mutantsOf('apps/lock/src/machine');
 
+const TOKENS = 'tokens rise after a restore or recovery';
+
 /** Faults of a forced recovery. */
 export const RECOVERY: readonly Mutant[] = [
   core(
@@ -61,7 +63,45 @@ export const RECOVERY: readonly Mutant[] = [
     '(isVoter(configuration, id) &&',
     '(!isVoter(configuration, id) &&',
   ),
-  lock('a-recovered-lock-service-reuses-tokens', 'rule 26', 'lock-app', 'index: positionAt(index, term)', 'index'),
+  core(
+    'a-second-recovery-repeats-terms',
+    'rule 26',
+    'recovery/forced-recovery',
+    ' + termsByDate(now)',
+    ' + 0 * termsByDate(now)',
+  ),
+  lock(
+    'a-recovered-lock-service-reuses-tokens',
+    'rule 26',
+    'lock-app',
+    'positionAt(index, term), payload',
+    'index, payload',
+  ),
+  lock('lock-tokens-ignore-the-clock', TOKENS, 'state/recovery', 'Math.max(time - position, 0)', '0'),
+  lock('lock-tokens-run-ahead-of-the-clock', TOKENS, 'state/recovery', 'Math.max(time - position, 0)', 'time'),
+  lock(
+    'lock-tokens-fall-below-their-position',
+    TOKENS,
+    'state/recovery',
+    'Math.max(time - position, 0)',
+    'time - position',
+  ),
+  lock('lock-tokens-follow-a-clock-that-is-behind', TOKENS, 'state/recovery', '(store.tokens?.last ?? 0)', '0'),
+  lock(
+    'lock-tokens-trust-any-date',
+    TOKENS,
+    'state/recovery',
+    'trustedDate(now) *',
+    'Math.max(trustedDate(now), now) *',
+  ),
+  lock('a-restore-forgets-the-last-lock-token', TOKENS, 'snapshot/restored-state', '= backedUp.tokens', '= undefined'),
+  lock(
+    'a-snapshot-forgets-the-skip-of-lock-tokens',
+    TOKENS,
+    'state/store',
+    'copy.tokens = this.tokens',
+    'copy.tokens = undefined',
+  ),
   lock(
     'a-recovered-lock-service-keeps-its-sessions',
     'rule 26',
