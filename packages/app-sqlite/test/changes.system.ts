@@ -17,8 +17,6 @@ async function hasApplied({ raft }: DeclaredNode<SqlApp>, leader: DeclaredNode<S
   await until(() => raft.status().appliedIndex >= commitIndex, 'the follower has caught up');
 }
 
-const succeeds = async (call: Promise<unknown>) => (await failure(call)) === 'no failure';
-
 describe('nodes with SQLite', function () {
   this.timeout(120_000);
   const app = changesApp({ rows: ROWS });
@@ -83,7 +81,10 @@ describe('nodes with SQLite', function () {
     await until(() => kept.raft.status().divergence?.repairing === true, 'n2 has found the entry again');
     await until(() => kept.raft.status().leader !== undefined, 'a leader');
     expect(await failure(kept.queries.read('SELECT 1', { timeout: 1_000 }))).to.include('could not apply entry');
-    await until(() => succeeds(raftctl('keep', 'n2', '--yes', '--endpoints', kept.raft.address)), 'keep');
+    const keep = () => raftctl('keep', 'n2', '--yes', '--endpoints', kept.raft.address).catch(() => undefined);
+    expect(await until(keep, 'keep'))
+      .to.have.property('stderr')
+      .that.includes('Results that clients have received, and that n2 lacks, will be lost');
     expect(await kept.commands.sql(ADD, { timeout: 60_000 })).to.deep.equal([[6]]);
     await until(() => others[1]!.health().ready, 'the repair of n3');
     const restarted = await cluster.start('n2', {}, app);
