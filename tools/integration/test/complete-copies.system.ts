@@ -61,6 +61,25 @@ describe('a backup and its restore', function () {
     expect((await run('raftctl', ...late, '--stale')).stderr).to.include('may lack acknowledged writes');
   });
 
+  it('moves an app to shards only once its idempotency keys have expired', async () => {
+    const members = { n1 };
+    const brief = defineApp({ ...app, idempotency: { ttl: 1 } });
+    const old = nodes.adopt(await start({ ...nodes.options('old'), id: 'n1', members, app: brief }));
+    await old.commands.add('a', { idempotencyKey: 'once' });
+    const early = nodes.path('early');
+    await run('raftctl', 'snapshot', 'save', early, '--endpoints', n1);
+    await run('raftctl', 'compact', '--endpoints', n1);
+    await run('raftctl', 'snapshot', 'save', file, '--endpoints', n1);
+    await old.close();
+    const move = async (restore: string) =>
+      nodes.adopt(await start({ ...nodes.options('n1'), members, app: sharded, restore, bootstrap: 'manual' }));
+    await rejects(move(early), /idempotency keys have not expired.*raftctl compact/);
+    const moved = move(file);
+    await nodes.logged('raftctl init');
+    await run('raftctl', 'init', '--endpoints', n1);
+    expect(await (await moved).queries.count('a')).to.equal(1);
+  });
+
   it('is recognized by a repeated init --from, and another backup is not', async () => {
     const old = await startNode('n1', { members: { n1 }, folder: nodes.path('old') });
     const other = nodes.path('other');

@@ -162,6 +162,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     OPERATOR_SQL,
     { project: 'packages/lolraft', only: /^declared\/private-inputs\b/, sources: /\/working-state/ },
     { project: 'packages/sharding', only: /^declared\/group\b/, sources: /\/shard-replica/ },
+    { project: 'packages/lolraft', only: /^sharded\/start\b/, sources: /\/assign-keys/ },
     {
       project: 'packages/app',
       only: /^(key-clock|changes\/memory)\b/,

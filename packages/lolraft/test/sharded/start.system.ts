@@ -32,7 +32,7 @@ describe('start of a sharded app', function () {
   const run = async (id: string, options: Partial<ShardedStartOptions<typeof sharded>> = {}): Promise<Node> =>
     nodes.adopt(await start({ ...nodes.options(id), app: sharded, ...options }));
   const runPlain = async () => nodes.adopt(await start({ ...nodes.options('n1'), app: bank }));
-  async function restoreAlone(options: { restore: string; folder: string }): Promise<Node> {
+  async function restoreAlone(options: { restore: string; folder: string; shards?: object }): Promise<Node> {
     const from = nodes.lines.length;
     const starting = run('n1', { ...options, bootstrap: 'manual' });
     await until(() => nodes.lines.slice(from).join().includes('raftctl init'), 'n1 waits');
@@ -301,7 +301,8 @@ describe('start of a sharded app', function () {
     const timer = await plain.commands.depositLater('zoe');
     const unsharded = await saveAndClose(plain);
     await rejects(run('n1'), /has the data of an app without shards/);
-    const grown = await restoreAlone(unsharded);
+    await rejects(run('n1', unsharded), /idempotency keys have not expired \(1\).*dropIdempotencyKeys/);
+    const grown = await restoreAlone({ ...unsharded, shards: { dropIdempotencyKeys: true } });
     expect(nodes.output).to.include('drops the stored results of idempotency keys (1)');
     await grown.commands.deposit('zoe', { idempotencyKey: 'first' });
     await grown.admin.split('m');

@@ -63,9 +63,9 @@ export function nodeParts<A extends DeclaredApp>(
   log: (line: string) => void,
   others?: Parameters<typeof hostShardedApp>[1],
 ): NodeParts<A> {
-  const { replicas, zone, policy } = readShardOptions(options, log);
+  const { replicas, zone, policy, dropIdempotencyKeys } = readShardOptions(options, log);
   const splitAt = [...(options.splitAt ?? [])];
-  const app = hostShardedApp(sharded, { ...others, log });
+  const app = hostShardedApp(sharded, { ...others, log, dropIdempotencyKeys });
   const failures = new FailureReporter(log);
   let composed: ShardRuntime | undefined;
   const readReport = oncePerTurn(() => app.localReport(composed?.ownGroups));

@@ -15,6 +15,11 @@ export interface ShardOptions {
    * Later, use `raftctl shards policy`. Default: it does all four automatically.
    */
   readonly policy?: Partial<ShardPolicy> | undefined;
+  /**
+   * Restores the backup of an app without shards even if it has idempotency keys, which shards cannot take over. A
+   * retry of a call from before the backup then runs again. Default: such a backup is refused.
+   */
+  readonly dropIdempotencyKeys?: boolean | undefined;
 }
 
 /** The directory and the first shard are groups too. */
@@ -37,6 +42,7 @@ const RULES: OptionRules<ShardOptions> = {
     checkPolicy(policy);
     return policy;
   },
+  dropIdempotencyKeys: rule('true or false', (value) => typeof value === 'boolean'),
 };
 
 /** The directory would refuse wrong values only in the background. @throws {InvalidArgumentError} */

@@ -43,6 +43,13 @@ export const DECLARED_SHARDS: readonly Mutant[] = [
     'a.shape === b.shape',
     'a.version === b.version',
   ),
+  mutantsOf('packages/app/src')(
+    'a-move-to-shards-drops-idempotency-keys',
+    'a copy is whole, or the command fails',
+    'shards/assign-keys',
+    'droppedResults > 0 && !dropIdempotencyKeys',
+    'droppedResults < 0 && !dropIdempotencyKeys',
+  ),
   sharding('a-restore-joins-unequal-shards', SHAPES, 'backup/join-shards', 'shapes.size > 1', 'shapes.size > 9'),
   sharding(
     'leaders-are-spread-to-an-older-build',
