@@ -27,7 +27,7 @@ describe('closing an app during the install of a snapshot', () => {
         }
         await Promise.allSettled([app.install({ ...stored(bytes), read })]);
         expect(await filesAtClose).to.deep.equal(readdirSync(folder));
-        expect(readdirSync(folder)).to.deep.equal(isReadAborted ? [] : ['app.db']);
+        expect(readdirSync(folder)).to.deep.equal(isReadAborted ? [] : ['app.db', 'app.db-wal']);
       } finally {
         await app.close();
         rmSync(folder, { recursive: true });

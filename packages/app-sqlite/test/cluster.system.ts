@@ -117,6 +117,8 @@ describe('nodes with SQLite', function () {
     const damage = (name: string): void => {
       const page = Number(inFile(database, `SELECT rootpage FROM sqlite_schema WHERE name = '${name}'`));
       writeFileSync(database, readFileSync(database).fill(0xff, (page - 1) * 4096, page * 4096));
+      // `inFile` has copied the WAL into the database, and deleted it.
+      writeFileSync(`${database}-wal`, '');
     };
     damage('by_v');
     await save('second');
@@ -132,6 +134,29 @@ describe('nodes with SQLite', function () {
     expect((await save('third', cluster.path('n1', FILE))).index).to.be.above(2 ** 40);
     expect(await node.commands.sql(ADD)).to.deep.equal([[2]]);
     expect((await node.status()).effects).to.equal(1);
+  });
+
+  it('make a backup from a file without its WAL only on request, and need no request after a close', async () => {
+    await using old = await Cluster.of(1);
+    const database = old.path('n1', FILE);
+    const save = async (to: string, more = {}): Promise<number> =>
+      (await backUpDatabase({ database, to: old.path(to), sqlite: BINDING, ...more })).index;
+    const node = await old.start('n1');
+    await node.commands.sql(ADD);
+    await node.close();
+    const closed = await save('closed');
+
+    await old.spawn('n1');
+    await using client = connect(sqlApp(ROWS), Object.values(old.members), { timeout: 60_000 });
+    await client.commands.sql(ADD);
+    await old.stop('n1');
+    expect(await save('killed')).to.be.above(closed);
+    rmSync(`${database}-wal`);
+    // A refusal must not leave an empty WAL, with which the second attempt would pass.
+    for (const to of ['first', 'second']) expect(await failure(save(to))).to.match(/-wal is missing.*withoutWal/);
+    expect(await failure(save('text', { withoutWal: 'false' }))).to.include('-wal is missing');
+    expect(readdirSync(old.folder)).to.have.members(['n1', 'closed', 'killed']);
+    expect(await save('old', { withoutWal: true })).to.equal(closed);
   });
 
   it('keep a deleted file open for a backup, and name that backup without a peer', async function () {

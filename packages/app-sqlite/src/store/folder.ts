@@ -1,4 +1,14 @@
-import { closeSync, existsSync, mkdirSync, openSync, readSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  closeSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { type CheckpointFiles, CorruptionError } from '@lolraft/raft-core';
@@ -41,6 +51,14 @@ export class Folder {
 
   markDamaged(reason: string): void {
     writeFileSync(this.database + DAMAGED, `${reason}\n`);
+  }
+
+  /**
+   * Leaves an empty WAL beside the closed database, where SQLite has copied and deleted its own. Otherwise a complete
+   * database would look like one whose WAL is lost.
+   */
+  markComplete(): void {
+    appendFileSync(`${this.database}-wal`, '', { mode: statSync(this.database).mode });
   }
 
   /** Returns the path for a new draft. */

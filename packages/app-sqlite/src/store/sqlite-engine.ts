@@ -460,7 +460,7 @@ export class SqliteEngine implements Engine {
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#store.close(), this.#migrator.close()]);
+    await Promise.all([this.#store.shutDown(), this.#migrator.close()]);
   }
 }
 

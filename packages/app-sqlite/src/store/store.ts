@@ -298,6 +298,17 @@ export class Store {
     };
   }
 
+  /** The last `close`, after which the files stay where they are. */
+  async shutDown(): Promise<void> {
+    const isUsable = this.file !== undefined && this.#failure === undefined;
+    await this.close();
+    try {
+      if (isUsable) this.#folder?.markComplete();
+    } catch (error) {
+      this.#log(`no empty WAL was left, so backUpDatabase would need withoutWal: ${errorMessage(error)}`);
+    }
+  }
+
   async close(): Promise<void> {
     if (this.migration !== undefined) {
       this.migration.closing.abort(new ClosedError('the database'));
