@@ -1,3 +1,6 @@
+import { createReadStream, fstatSync, ReadStream } from 'node:fs';
+import { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
 import { bytesToJson, EXIT } from '@lolraft/cli';
 import { commandProcess, print, processTerminal } from '@lolraft/cli/internal';
 import { CrossShardError, type KvsClient, KvsError, MAX_TXN_OPERATIONS, putKey } from '@lolraft/kvs-client';
@@ -6,7 +9,7 @@ import { keyOfBytes } from '@lolraft/sharding/client';
 import { holdsKey } from '@lolraft/sharding/client/internal';
 import { Command } from 'commander';
 import { type LeasedPair, LoadedLeases, withLeaseTimes } from './bulk-leases.js';
-import { FAILURE_LINE, lineOf, type NumberedPair, pairsOf } from './bulk-lines.js';
+import { dumpLines, FAILURE_LINE, type NumberedPair, pairsOf } from './bulk-lines.js';
 import { printBytes } from './io.js';
 import { addClientOptions, type ClientOptions, refuseEncoding, withClient } from './session.js';
 
@@ -31,14 +34,15 @@ function dump(): Command {
       'after',
       '\nEach line is {"key": "...", "value": "..."}. A key with a lease also has "lease": {"id", "ttl", "left"}, in\n' +
         'milliseconds. All else is dropped, such as revisions, and leases without keys.\n' +
+        'The first and the last line also have the field "dump", by which load notices a dump that is cut short.\n' +
         'If the revision is compacted meanwhile, the dump fails: repeat it, or save a snapshot.\n',
     )
     .action(async (options: ClientOptions & { readonly prefix?: string }) => {
       await withClient(options, async (client) => {
         refuseEncoding(options, 'a dump');
         try {
-          for await (const pair of withLeaseTimes(client, client.range({ prefix: options.prefix ?? '' })))
-            await printBytes(lineOf(pair));
+          const pairs = withLeaseTimes(client, client.range({ prefix: options.prefix ?? '' }));
+          for await (const line of dumpLines(pairs)) await printBytes(line);
         } catch (error) {
           await printBytes(FAILURE_LINE);
           throw error;
@@ -51,19 +55,22 @@ function dump(): Command {
 
 function load(): Command {
   return addClientOptions(new Command('load').description('set all keys of a dump, from standard input'))
+    .option('--partial', 'accept a dump that lacks its last line, as after head or grep')
     .addHelpText(
       'after',
-      '\nIt writes up to 128 keys at a time, each batch atomically.\n' +
+      '\nIt writes up to 128 keys at a time, each batch atomically. It checks a file before the first write.\n' +
         'Keys get a new lease for the time that theirs had left, unless the store still has that lease.\n' +
         'Keys that are not in the dump stay as they are. If loading fails, start it again from the beginning.\n',
     )
-    .action(async (options: ClientOptions) => {
+    .action(async (options: ClientOptions & { readonly partial?: true }) => {
       await withClient(options, async (client) => {
         refuseEncoding(options, 'a dump');
+        const { partial } = options;
+        const input = await checkedInput(partial);
         const leases = new LoadedLeases(client);
         let keys = 0;
         try {
-          for await (const batch of batchesOf(pairsOf(commandProcess().stdin, warn)))
+          for await (const batch of batchesOf(pairsOf(input, { partial, warn })))
             for await (const written of write(client, leases, await leases.attach(batch))) keys += written;
         } catch (error) {
           if (options.json !== true) processTerminal.note(`kvs: loaded ${keys} keys, then it failed`);
@@ -75,6 +82,18 @@ function load(): Command {
         return EXIT.ok;
       });
     });
+}
+
+/** Standard input. A regular file is parsed to its end first, so that a faulty one changes no key. */
+async function checkedInput(partial: boolean | undefined): Promise<Readable> {
+  const { stdin } = commandProcess();
+  if (!(stdin instanceof ReadStream && 'fd' in stdin && typeof stdin.fd === 'number')) return stdin;
+  const { fd } = stdin;
+  if (!fstatSync(fd).isFile()) return stdin;
+  await finished(Readable.from(pairsOf(stdin, { partial })).resume());
+  // Another program may have read the beginning of the file.
+  const start = Math.max(0, fstatSync(fd).size - stdin.bytesRead);
+  return createReadStream('', { fd, start, autoClose: false });
 }
 
 /**

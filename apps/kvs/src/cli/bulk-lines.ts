@@ -1,3 +1,8 @@
+// The lines of a dump.
+//
+// 1. Each line is a key and its value, so that filters such as jq and grep meet no other kind of line.
+// 2. In a dump of several keys, the first line also has `"dump":"first"`, and the last one `"dump":"last"`.
+// 3. An input with more first lines than last ones is cut short. Any other may be filtered, sorted or hand-written.
 import { bytesToJson } from '@lolraft/cli';
 import { bytesFromJson } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
@@ -21,6 +26,8 @@ export interface Pair extends Pick<KeyValue, 'key' | 'value'> {
   readonly lease?: LeaseTime | undefined;
 }
 
+type Mark = 'first' | 'last';
+
 /** A pair, and the number of its line. */
 export interface NumberedPair extends Pair {
   readonly line: number;
@@ -29,19 +36,37 @@ export interface NumberedPair extends Pair {
 /** Ends a dump that has failed. Every release refuses to load it, so a pipe into `load` fails too. */
 export const FAILURE_LINE = Buffer.from('{"incomplete":true}');
 
-export function lineOf({ key, value, lease: time }: Pair): Uint8Array {
+/** Holds each pair back until it knows whether that is the last. */
+export async function* dumpLines(pairs: AsyncIterable<Pair>): AsyncGenerator<Uint8Array, void, undefined> {
+  let held: Pair | undefined;
+  let count = 0;
+  for await (const pair of pairs) {
+    if (held !== undefined) yield lineOf(held, count === 1 ? 'first' : undefined);
+    held = pair;
+    count++;
+  }
+  if (held !== undefined) yield lineOf(held, count === 1 ? undefined : 'last');
+}
+
+function lineOf({ key, value, lease: time }: Pair, dump?: Mark): Uint8Array {
   const lease = time && { id: time.id, ttl: time.ttl, left: time.left };
-  return Buffer.from(JSON.stringify({ key: bytesToJson(key), value: bytesToJson(value), lease }));
+  return Buffer.from(JSON.stringify({ key: bytesToJson(key), value: bytesToJson(value), lease, dump }));
+}
+
+interface ReadOptions {
+  /** Accepts an input that is cut short. */
+  readonly partial?: boolean | undefined;
+  /** Called once for each kind of thing that is dropped, at its first line. */
+  readonly warn?: (text: string) => void;
 }
 
 /**
  * Parses a dump, skipping blank lines.
- * @param warn Called once for each kind of thing that is dropped, at its first line.
- * @throws {InvalidArgumentError} with the line number.
+ * @throws {InvalidArgumentError} with the line number; or at the end, if the dump is cut short.
  */
 export async function* pairsOf(
   source: AsyncIterable<unknown>,
-  warn?: (text: string) => void,
+  { partial, warn }: ReadOptions = {},
 ): AsyncGenerator<NumberedPair, void, undefined> {
   let line = 0;
   const found = new Set<string>();
@@ -50,16 +75,24 @@ export async function* pairsOf(
     found.add(finding);
     warn?.(`from line ${line} on, ${found.size > MAX_WARNINGS ? 'further warnings are left out' : finding}`);
   };
+  const marks = { first: 0, last: 0 };
   for await (const bytes of linesOf(source)) {
-    const pair = parsePair(bytes, `line ${++line}`, notice);
-    if (pair !== undefined) yield { ...pair, line };
+    const parsed = parsePair(bytes, `line ${++line}`, notice);
+    if (parsed === undefined) continue;
+    if (parsed.mark !== undefined) marks[parsed.mark]++;
+    yield { ...parsed.pair, line };
   }
+  if (marks.first > marks.last && partial !== true)
+    throw new InvalidArgumentError(
+      'the dump lacks its last line, which has "dump":"last", so it is cut short: copy or dump it again. ' +
+        'If you have left out lines on purpose, add --partial',
+    );
 }
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 /** Undefined for a blank line. */
-function parsePair(line: Buffer, where: string, notice: Notice): Pair | undefined {
+function parsePair(line: Buffer, where: string, notice: Notice): { pair: Pair; mark: Mark | undefined } | undefined {
   let parsed: unknown;
   try {
     const text = utf8.decode(line);
@@ -78,13 +111,15 @@ function parsePair(line: Buffer, where: string, notice: Notice): Pair | undefine
   const lease = leaseOf(others['lease'], where);
   const pair = { key: bytesOf(key, `the key of ${where}`), value: bytesOf(value, `the value of ${where}`), lease };
   const inner = [key, value].flatMap((each) => Object.keys(fieldsOf(each)).filter((name) => name !== 'base64'));
-  const dropped = Object.keys(others).filter((name) => name !== 'lease' || lease === undefined);
+  const mark = (['first', 'last'] as const).find((each) => each === others['dump']);
+  const used = [lease && 'lease', mark && 'dump'];
+  const dropped = Object.keys(others).filter((name) => !used.includes(name));
   for (const name of [...dropped, ...inner]) {
     const effect = lease === undefined && (name === 'lease' || name === 'ttl') ? ', so the keys never expire' : '';
     notice(`the field ${printable(JSON.stringify(name.slice(0, SHOWN_NAME_LENGTH)))} is dropped${effect}`);
   }
   if (looksLikeBase64(key, value)) notice(`keys and values that look like base64 are stored as text. ${FROM_ETCD}`);
-  return pair;
+  return { pair, mark };
 }
 
 /** Undefined unless it is an object: other JSON, such as that of `kvs range`, has only the id, and no time. */

@@ -1,13 +1,12 @@
 import { once } from 'node:events';
 import { spawn } from 'node:child_process';
-import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import type { KvsClient } from '@lolraft/kvs-client';
 import { freePort, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { withLeaseTimes } from '../../src/cli/bulk-leases.js';
-import { lineOf } from '../../src/cli/bulk-lines.js';
+import { dumpLines } from '../../src/cli/bulk-lines.js';
 import { ShardedStore } from '../process/support/sharded-store.js';
 import { kvs, output } from '../support/call.js';
 import { PROGRAM } from '../support/program.js';
@@ -71,7 +70,7 @@ for (const [name, open] of [
         yield* client.range({ prefix: 'during' });
         await client.leases.revoke(id);
       }
-      const dumped = await buffer(Readable.from(withLeaseTimes(client, keys())).map(lineOf));
+      const dumped = await buffer(dumpLines(withLeaseTimes(client, keys())));
       await gone('during');
       const { code, out, err } = await kvs(['load'], dumped);
       expect([code, out.toString(), await leaseOf('during')]).to.deep.equal([0, 'loaded 0\n', undefined]);

@@ -1,9 +1,15 @@
+import { execFile } from 'node:child_process';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
 import { Readable } from 'node:stream';
+import { promisify } from 'node:util';
 import type { KvsClient } from '@lolraft/kvs-client';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { pairsOf } from '../../src/cli/bulk-lines.js';
 import { kvs as call } from '../support/call.js';
+import { PROGRAM } from '../support/program.js';
 import { ServedCommands } from './support.js';
 
 describe('kvs dump and load', function () {
@@ -39,6 +45,45 @@ describe('kvs dump and load', function () {
     expect((await client.get(Uint8Array.of(255, 0)))?.value).to.deep.equal(Uint8Array.of(0, 254, 10));
     expect(await client.delete('stays')).to.include({ deleted: true });
     expect((await kvs(['dump'])).out === dumped.out).to.equal(true);
+  });
+
+  describe('with a dump that is cut at the end of a line', () => {
+    const CUT = 'lacks its last line';
+    let lines: string[];
+    const loaded = async (): Promise<number> => Number((await kvs(['range', '--prefix', 'cut/', '--count'])).out);
+
+    before(async () => {
+      await Promise.all(Array.from({ length: 200 }, (_, i) => client.put(`cut/${i}`, 'x')));
+      lines = (await kvs(['dump', '--prefix', 'cut/'])).out.trimEnd().split('\n');
+      await kvs(['del', '--prefix', 'cut/']);
+    });
+
+    it('write nothing from a file, however it was saved', async () => {
+      using folder = mkdtempDisposableSync(path.join(tmpdir(), 'dump-'));
+      const load = (kept: readonly string[], before = ''): Promise<unknown> => {
+        writeFileSync(path.join(folder.path, 'dump'), `\ufeff${kept.join('\r\n\r\n')}\r\n\r\n`);
+        const script = `{ ${before} "$0" "$1" load; } < dump`;
+        return promisify(execFile)('sh', ['-c', script, process.execPath, PROGRAM], { cwd: folder.path });
+      };
+      expect(await load(lines.slice(0, -1)).catch(String)).to.include(CUT);
+      expect(await load([...lines, 'no JSON']).catch(String)).to.include('is no JSON');
+      expect(await loaded()).to.equal(0);
+      expect(await load(lines)).to.include({ stdout: 'loaded 200\n' });
+      expect(await load(['a title', ...lines], 'read title;')).to.include({ stdout: 'loaded 200\n' });
+    });
+
+    it('fail at the end of a pipe, also if a whole dump follows, unless a part is meant', async () => {
+      const load = (kept: readonly string[], ...flags: string[]) => kvs(['load', ...flags], `${kept.join('\n')}\n`);
+      for (const kept of [lines.slice(0, 1), lines.slice(0, -1), [...lines.slice(0, 5), ...lines]]) {
+        const { code, err } = await load(kept);
+        expect([code, err.includes(CUT)], err).to.deep.equal([2, true]);
+        expect(await load(kept, '--partial')).to.include({ code: 0, err: '' });
+      }
+      const filtered = lines.filter((_, i) => i !== 7);
+      for (const kept of [filtered, lines.slice(1), lines.slice(3, 9), lines.toReversed(), [...lines, ...lines]])
+        expect(await load(kept)).to.deep.equal({ code: 0, out: `loaded ${kept.length}\n`, err: '' });
+      expect(await load([(await kvs(['dump', '--prefix', 'cut/199'])).out])).to.include({ out: 'loaded 1\n' });
+    });
   });
 
   it('warn once of each unknown field, up to a limit', async () => {
