@@ -58,11 +58,10 @@ export function etcdVariables(environment: NodeJS.ProcessEnv, flags: readonly st
 
 /** Undefined unless this is a data directory of etcd, or its folder `member`. */
 export function explainEtcdDirectory(directory: string): string | undefined {
-  const database = ['member/snap/db', 'snap/db'].map((each) => path.resolve(directory, each)).find(existsSync);
-  if (database === undefined) return undefined;
+  if (!['member/snap/db', 'snap/db'].some((each) => existsSync(path.resolve(directory, each)))) return undefined;
   return (
     `${directory} is a data directory of etcd. To import its data, start each member with an empty --data-dir (on ` +
     `loopback, also with --bootstrap manual), and run "raftctl init --from FILE". FILE is from ` +
-    `"etcdctl snapshot save", or is ${database} once etcd has stopped`
+    '"etcdctl snapshot save"'
   );
 }

@@ -103,7 +103,7 @@ export const KVS_BACKUP: AppBackup = {
     return { app, close: () => app.durableState?.close() };
   },
   import: importEtcd,
-  importedFiles: 'a file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd',
+  importedFiles: 'a file of "etcdctl snapshot save"',
   async gathering(connection) {
     const { shardedBackupSource } = await import('./shards/backup/backup-source.js');
     return shardedBackupSource(connection);

@@ -43,7 +43,10 @@ describe('kvs serve, with what belongs to etcd', () => {
     for (const each of [dataDir, path.join(dataDir, 'member')]) {
       const { code, stderr } = await node.failToStart({ dataDir: each });
       expect(code).to.equal(1);
-      expect(stderr).to.include('a data directory of etcd').and.include('raftctl init --from').and.include(database);
+      expect(stderr)
+        .to.include('a data directory of etcd')
+        .and.include('raftctl init --from')
+        .and.include('snapshot save');
     }
     expect([readdirSync(dataDir), existsSync(database)]).to.deep.equal([['member'], true]);
   });

@@ -1,6 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Passwords } from '../../src/machine/users/passwords.js';
+import { hashForEtcd, Passwords } from '../../src/machine/users/passwords.js';
 import { Tokens } from '../../src/machine/users/tokens.js';
 import { Users } from '../../src/machine/users/users.js';
 import { addUser, ENABLE, USER_SETUP, SECRET } from './support.js';
@@ -82,6 +82,15 @@ describe('passwords', () => {
     expect(await passwords.verify('päss', hash)).to.equal(true);
     expect(await passwords.verify('pass', hash)).to.equal(false);
     for (const password of ['', 'x']) expect(await passwords.verify(password, '')).to.equal(false);
+  });
+
+  it('also have a hash for etcd, unless they are from before 0.5.0', async () => {
+    const passwords = new Passwords();
+    const hash = await passwords.hash('päss');
+    const forEtcd = hashForEtcd(hash);
+    const old = hash.slice(0, -forEtcd.length);
+    for (const part of [forEtcd, old]) expect(await passwords.verify('päss', part)).to.equal(true);
+    expect([forEtcd, old, ''].map(hashForEtcd)).to.deep.equal([forEtcd, '', '']);
   });
 
   it('are hashed through a bounded queue', async () => {

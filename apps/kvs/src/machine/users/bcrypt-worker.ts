@@ -1,7 +1,7 @@
-// The thread of `matchesBcrypt`.
+// The thread of `bcrypt.ts`.
 import { parentPort, workerData } from 'node:worker_threads';
-import { compareSync } from 'bcryptjs';
-import type { BcryptCheck } from './bcrypt.js';
+import { compareSync, hashSync } from 'bcryptjs';
+import type { BcryptJob } from './bcrypt.js';
 
-const { password, hash } = workerData as BcryptCheck;
-parentPort?.postMessage(compareSync(password, hash));
+const job = workerData as BcryptJob;
+parentPort?.postMessage('hash' in job ? compareSync(job.password, job.hash) : hashSync(job.password, job.cost));

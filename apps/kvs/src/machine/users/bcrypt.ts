@@ -6,12 +6,11 @@ import { Worker } from 'node:worker_threads';
  */
 export const MAX_BCRYPT_COST = 14;
 const MIN_BCRYPT_COST = 4;
+const ETCD_COST = 10;
 const HASH = /^\$2[aby]\$(\d\d)\$[./A-Za-z0-9]{53}$/;
 
-export interface BcryptCheck {
-  readonly password: string;
-  readonly hash: string;
-}
+/** Checks a password against `hash`, or hashes it at `cost`. */
+export type BcryptJob = { readonly password: string } & ({ readonly hash: string } | { readonly cost: number });
 
 /** @returns undefined if the text is not a bcrypt hash. */
 export function bcryptCostOf(hash: string): number | undefined {
@@ -24,16 +23,24 @@ export function isBcrypt(hash: string): boolean {
   return (bcryptCostOf(hash) ?? Infinity) <= MAX_BCRYPT_COST;
 }
 
+export async function matchesBcrypt(password: string, hash: string): Promise<boolean> {
+  return (await inThread({ password, hash })) === true;
+}
+
+/** Hashes a password as etcd does by default. */
+export async function hashBcrypt(password: string): Promise<string> {
+  return String(await inThread({ password, cost: ETCD_COST }));
+}
+
 /**
- * Checks a password on a thread of its own, since the library would block the event loop for 100 ms at a time.
- * Starting the thread takes less time than the check, so none is kept.
+ * Runs a job on a thread of its own, since the library would block the event loop for 100 ms at a time.
+ * Starting the thread takes less time than the job, so none is kept.
  */
-export function matchesBcrypt(password: string, hash: string): Promise<boolean> {
+function inThread(workerData: BcryptJob): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    const workerData: BcryptCheck = { password, hash };
     const worker = new Worker(new URL('./bcrypt-worker.js', import.meta.url), { workerData, execArgv: [] });
-    worker.once('message', (matches) => resolve(matches === true));
+    worker.once('message', resolve);
     worker.once('error', reject);
-    worker.once('exit', (code) => reject(new Error(`the thread that checks a password ended with code ${code}`)));
+    worker.once('exit', (code) => reject(new Error(`the thread that hashes a password ended with code ${code}`)));
   });
 }

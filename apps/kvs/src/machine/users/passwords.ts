@@ -1,6 +1,6 @@
 import { randomBytes, scrypt, type ScryptOptions, timingSafeEqual } from 'node:crypto';
 import { OverloadedError } from '@lolraft/raft-core';
-import { isBcrypt, matchesBcrypt } from './bcrypt.js';
+import { hashBcrypt, isBcrypt, matchesBcrypt } from './bcrypt.js';
 
 /** A hash takes about 50 ms and 16 MiB. */
 const COST = { N: 2 ** 14, r: 8, p: 1 } as const;
@@ -11,7 +11,19 @@ const MAX_RUNNING = 2;
 /** About five seconds of work. A longer queue suggests password guessing. */
 const MAX_WAITING = 200;
 
-/** Hashes passwords off the event loop. Each hash includes its parameters. */
+/** The fields of a hash before its bcrypt part, which itself begins with the separator. */
+const SCRYPT_FIELDS = /^scrypt(\$[^$]*){5}/;
+
+/** The part of a hash that etcd can check. It is empty, and matches no password, in a hash from before 0.5.0. */
+export function hashForEtcd(hash: string): string {
+  const rest = hash.replace(SCRYPT_FIELDS, '');
+  return isBcrypt(rest) ? rest : '';
+}
+
+/**
+ * Hashes passwords off the event loop. A hash is `scrypt$N$r$p$SALT$HASH`, followed by a bcrypt hash of the same
+ * password. Only an export to etcd reads the latter, and earlier releases ignore it.
+ */
 export class Passwords {
   readonly #maxWaiting: number;
   #running = 0;
@@ -26,7 +38,8 @@ export class Passwords {
   async hash(password: string): Promise<string> {
     const salt = randomBytes(SALT_BYTES);
     const hash = await this.#derive(password, salt, HASH_BYTES, COST);
-    return ['scrypt', COST.N, COST.r, COST.p, salt.toString('base64'), hash.toString('base64')].join('$');
+    const forEtcd = await this.#limited(() => hashBcrypt(password));
+    return ['scrypt', COST.N, COST.r, COST.p, salt.toString('base64'), hash.toString('base64')].join('$') + forEtcd;
   }
 
   /**

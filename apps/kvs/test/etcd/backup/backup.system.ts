@@ -106,7 +106,7 @@ describe("a store in etcd's database", () => {
     ]);
   });
 
-  it('has users without their passwords, in the order of bytes, and does not enable them', async () => {
+  it('has users in the order of bytes, and keeps them enabled even if etcd cannot check their passwords', async () => {
     const store = Store.empty();
     // As strings, these two sort in the opposite order.
     const names = ['\u{1f600}', '\uffee'];
@@ -120,7 +120,7 @@ describe("a store in etcd's database", () => {
       expect(store.changeUsers(change)).to.equal(undefined);
     expect(store.changeUsers(ENABLE)).to.equal(undefined);
     const buckets = await bucketsIn(store);
-    expect(Object.fromEntries(buckets.get('auth') ?? [])).to.include({ authEnabled: '\0' });
+    expect(Object.fromEntries(buckets.get('auth') ?? [])).to.include({ authEnabled: '\x01' });
     const users = (buckets.get('authUsers') ?? []).map(([, value]) =>
       decodeMessage('StoredUser', proto.StoredUser, latin1(value)),
     );

@@ -56,12 +56,11 @@ describe('the reader of bbolt', () => {
   });
 
   for (const pageBytes of [1024, 16_384, 65_536])
-    it(`takes the later valid meta page, with pages of ${pageBytes} bytes`, async () => {
+    it(`takes the later meta page, and refuses an invalid one, with pages of ${pageBytes} bytes`, async () => {
       expect(await read(handMade(pageBytes, [8, 7]))).to.deep.equal([['of', '8']]);
       expect(await read(handMade(pageBytes, [8, 9]))).to.deep.equal([['of', '9']]);
-      const torn = handMade(pageBytes, [8, 7]).fill(0, 0, 100);
-      expect(await read(torn)).to.deep.equal([['of', '7']]);
-      expect(await openBytes(torn)).to.include({ hasInvalidMeta: true });
+      for (const at of [0, pageBytes])
+        await expectDamage(handMade(pageBytes, [8, 7]).fill(0, at, at + 100), 'meta pages is invalid');
     });
 
   it('verifies the checksum of a snapshot', async () => {

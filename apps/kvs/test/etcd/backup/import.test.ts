@@ -66,8 +66,7 @@ async function importBytes(database: Buffer): Promise<ImportedStore> {
   const file = await openBytes(database);
   if (file === undefined) throw new CorruptionError('no database');
   const { store, warnings } = await importStore(file);
-  const others = warnings.filter((text) => !text.includes('no checksum'));
-  return { store: await stateOf(stateBytes(store)), warnings: others };
+  return { store: await stateOf(stateBytes(store)), warnings };
 }
 
 const imported = async (buckets: readonly BoltBucket[]): Promise<ImportedStore> =>
@@ -115,11 +114,12 @@ describe('the import of a database of etcd', () => {
     expect((await imported(ofEtcd({ key: [created(2, long), deleted(3, long)] }))).store.size).to.equal(0);
   });
 
-  it('warns of large values and of alarms', async () => {
-    const alarm: Entries = [1, 2].map((type) => [message(-1n, type), '']);
+  it('warns of large values and of the alarm NOSPACE, and refuses the alarm CORRUPT', async () => {
+    await expectRefusal(ofEtcd({ alarm: [[message(-1n, 2), '']] }), 'alarm disarm');
+    const alarm: Entries = [[message(-1n, 1), '']];
     const { store, warnings } = await imported(ofEtcd({ key: [created(2, 'a', 0n, 'v'.repeat(2 ** 21))], alarm }));
     expect(store.size).to.equal(1);
-    expect(warnings.join()).to.match(/NOSPACE.*CORRUPT.*--max-value-bytes: "a"/);
+    expect(warnings.join()).to.match(/NOSPACE.*--max-value-bytes: "a"/);
   });
 
   it('refuses the database of another program', () => expectRefusal(bucketsWith({ other: [] }), 'no bucket of keys'));
@@ -174,6 +174,14 @@ describe('the import of a database of etcd', () => {
       for (const [name, { password, roles }] of before.users.users.entries())
         expect(users.users.get(name)).to.deep.include({ password, roles });
     }
+  });
+
+  it('keeps users enabled that a release before 0.5.0 has saved as disabled for etcd', async () => {
+    const store = protectedStore();
+    const auth = bucketsWith({ auth: [['authRevision', numberBytes(store.users.revision)]] });
+    const others = (await ofKvs(store)).filter(({ name }) => name !== 'auth');
+    const buckets = [...auth, ...others].sort((a, b) => (a.name < b.name ? -1 : 1));
+    expect((await imported(buckets)).store.users.areEnabled).to.equal(true);
   });
 
   it('takes the users of etcd if they were changed there after a move from kvs', async () => {

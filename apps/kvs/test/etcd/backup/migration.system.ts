@@ -121,10 +121,10 @@ describe('a move from etcd to kvs', () => {
     expect(watch.error).to.include('compacted');
   });
 
-  it("checks a copy of a member's database, and refuses a damaged snapshot", async () => {
-    const copy = JSON.parse((await info('copy.db')).stdout) as { warnings: string[] };
-    expect(copy).to.include({ format: 'etcd', keys: 5, revision, leases: 2, users: 3 });
-    expect(copy.warnings.join()).to.include('no checksum');
+  it("refuses a copy of a member's database, and a damaged snapshot", async () => {
+    const whole: unknown = JSON.parse((await info('etcd.db')).stdout);
+    expect(whole).to.include({ format: 'etcd', keys: 5, revision, leases: 2, users: 3 });
+    expect(await info('copy.db').catch(String)).to.match(/no checksum.*etcdctl snapshot save/);
     writeFileSync(fileOf('cut.db'), readFileSync(fileOf('etcd.db')).subarray(0, -100));
     const failure: unknown = await info('cut.db').catch((error: unknown) => error);
     expect(failure).to.be.instanceOf(Error).and.have.property('code', 1);

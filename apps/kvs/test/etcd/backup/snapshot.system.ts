@@ -37,10 +37,10 @@ describe("etcd's snapshots", () => {
   const fileOf = (name: string): string => path.join(folder.path, `${name}.db`);
 
   /** An etcd that begins with the snapshot of this name. */
-  async function restored(name: string): Promise<Served> {
+  async function restored(name: string, ...as: readonly string[]): Promise<Served> {
     const data = path.join(folder.path, name);
     await restoreSnapshot(fileOf(name), data);
-    return serveEtcd([], { dataDir: data });
+    return serveEtcd([], { dataDir: data, ready: (endpoint) => etcdctl([endpoint], [...as, 'get', 'x']) });
   }
 
   before(async function () {
@@ -121,6 +121,13 @@ describe("etcd's snapshots", () => {
     expect(String(last.readBigUInt64BE(0))).to.equal(header.revision);
   });
 
+  it('fail at a node without a leader, which may lack writes', async () => {
+    await using pair = await serveKvs(2);
+    await pair.kill(pair.nodes[1]?.id ?? '');
+    const { code, error } = await etcdctl(pair.endpoints.slice(0, 1), ['snapshot', 'save', fileOf('stale')]);
+    expect([code === 0, error.includes('--stale')], error).to.deep.equal([false, true]);
+  });
+
   describe('once users are enabled', () => {
     before(async () => {
       for (const args of [
@@ -142,29 +149,24 @@ describe("etcd's snapshots", () => {
       expect((await save('users', ...ROOT)).code).to.equal(0);
     });
 
-    it('have the users', async function () {
+    it('have the users with their passwords, and keep them enabled', async function () {
       skipWithout(this, snapshotTool());
       expect((await save('users', ...ROOT)).code).to.equal(0);
-      await using etcd = await restored('users');
-      const ctl = async (args: readonly string[], input?: string): Promise<string> => {
-        const { code, stdout, error } = await etcdctl(etcd.endpoints, args, input);
+      await using etcd = await restored('users', ...ROOT);
+      const ctl = async (args: readonly string[]): Promise<string> => {
+        const { code, stdout, error } = await etcdctl(etcd.endpoints, args);
         expect(code, `${args.join(' ')}: ${error}`).to.equal(0);
         return stdout;
       };
+      expect((await etcdctl(etcd.endpoints, ['get', 'key/1'])).error).to.include('user name is empty');
       for (const args of [
         ['user', 'list'],
         ['user', 'get', 'alice', '--detail'],
         ['role', 'get', 'some'],
       ])
-        expect(await ctl(args)).to.equal(await run(...ROOT, ...args));
-      for (const [user, password] of [
-        ['root', 'new'],
-        ['alice', 'newer'],
-      ] as const)
-        await ctl(['user', 'passwd', user, '--interactive=false'], password);
-      await ctl(['auth', 'enable']);
-      await ctl(['--user', 'alice:newer', 'put', 'key/1', 'x']);
-      expect((await etcdctl(etcd.endpoints, ['--user', 'alice:pw', 'get', 'key/1'])).error).to.include(
+        expect(await ctl([...ROOT, ...args])).to.equal(await run(...ROOT, ...args));
+      await ctl(['--user', 'alice:pw', 'put', 'key/1', 'x']);
+      expect((await etcdctl(etcd.endpoints, ['--user', 'alice:wrong', 'get', 'key/1'])).error).to.include(
         'invalid user ID or password',
       );
       expect((await etcdctl(etcd.endpoints, ['--user', 'machine:pw', 'get', 'key/1'])).code).to.not.equal(0);

@@ -155,8 +155,7 @@ describe('snapshots of three processes', function () {
       writeFileSync(file, 'nonsense');
       const err =
         `kvs: ${file} is not a readable backup: this is not a lol snapshot. Name a file of "snapshot save", or a ` +
-        'file of "etcdctl snapshot save", or the file member/snap/db of a stopped etcd. Unpack it first if it is ' +
-        'compressed\n';
+        'file of "etcdctl snapshot save". Unpack it first if it is compressed\n';
       expect(await kvs('snapshot', 'info', file)).to.include({ code: 1, err });
       expect((await kvs('snapshot', 'info', path.join(folder, 'nothing'))).err).to.include('cannot be read');
       await using node = await SingleNode.create();

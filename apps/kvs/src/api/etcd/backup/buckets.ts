@@ -1,7 +1,7 @@
 import type { Tree } from '@lolraft/app/parts';
 import { encodeMessage } from '@lolraft/proto-kit';
 import type { Store } from '../../../machine/state/store.js';
-import { isBcrypt } from '../../../machine/users/bcrypt.js';
+import { hashForEtcd } from '../../../machine/users/passwords.js';
 import type { Users } from '../../../machine/users/users.js';
 import type { BoltBucket } from './bolt/database.js';
 import type { BoltEntry } from './bolt/page-builder.js';
@@ -41,10 +41,10 @@ function entry(key: Uint8Array, value: Uint8Array): BoltEntry {
   return { key, valueLength: value.length, writeValue: (target, at) => target.set(value, at) };
 }
 
-/** Authentication is stored as disabled: etcd cannot verify the password hashes of kvs, so no user could log in. */
-function authEntries({ revision }: Users): readonly BoltEntry[] {
+/** Users stay enabled even if etcd cannot check a password, so that no copy of protected keys is open to everyone. */
+function authEntries({ revision, areEnabled }: Users): readonly BoltEntry[] {
   return [
-    entry(Buffer.from('authEnabled'), Uint8Array.of(0)),
+    entry(Buffer.from('authEnabled'), Uint8Array.of(areEnabled ? 1 : 0)),
     entry(Buffer.from('authRevision'), numberBytes(revision)),
   ];
 }
@@ -59,7 +59,7 @@ function userEntries({ users }: Users): readonly BoltEntry[] {
   return entriesByName(users, (name, { roles, password }) =>
     encodeMessage(proto.StoredUser, {
       name,
-      password: Buffer.from(password !== null && isBcrypt(password) ? password : ''),
+      password: Buffer.from(hashForEtcd(password ?? '')),
       roles: [...roles],
       options: { no_password: password === null },
     }),

@@ -9,7 +9,8 @@ import type { Authenticator } from '../auth/authenticator.js';
 import type { MethodResult, EtcdCall, EtcdMethod, EtcdStream } from '../contract.js';
 import type { Credential } from '../auth/credential.js';
 import { downgrade } from './downgrade.js';
-import { etcdError } from '../errors.js';
+import { EtcdError, etcdError } from '../errors.js';
+import { GrpcStatus } from '../../grpc/status.js';
 import * as kv from './kv.js';
 import { LeaseIds, leasesOf, mayCollide } from '../leases/lease-ids.js';
 import { LeaseRenewals } from '../leases/lease-renewals.js';
@@ -136,8 +137,8 @@ export function streamsOf({
         new ServerStream(sink, async (_, writer) => {
           await retryWithoutLeader(call, async () => call.requireRole('admin'));
           checkNotInRepair(group);
-          // Catch up, so that the backup has all acknowledged writes. Without a leader, back up the local state.
-          await retryWithoutLeader(call, () => callers.catchUp()).catch(ignoreRaftError);
+          // Catch up, so that the backup has all acknowledged writes.
+          await retryWithoutLeader(call, () => callers.catchUp()).catch(refuseStaleSnapshot);
           // Catching up may have enabled or changed users.
           call.requireRole('admin');
           await streamSnapshot(state, STORAGE_VERSION, {
@@ -179,8 +180,15 @@ function withLease<T>(deps: EtcdDeps, call: EtcdCall, id: Int64 | null | undefin
   return id && mayCollide(id) ? idsOf(deps, call).check([id]).then(run) : run();
 }
 
-function ignoreRaftError(error: unknown): void {
-  if (!(error instanceof RaftError)) throw error;
+function refuseStaleSnapshot(cause: unknown): never {
+  if (!(cause instanceof RaftError)) throw cause;
+  // etcdctl would repeat a call that is "unavailable", and never show the message.
+  throw new EtcdError(
+    GrpcStatus.FAILED_PRECONDITION,
+    'this node cannot catch up with a leader, so its snapshot may lack writes. Try again, or use another node. ' +
+      'To save what it has, run "kvs snapshot save --node ADDRESS --stale"',
+    { cause },
+  );
 }
 
 function leaseMethods(deps: EtcdDeps): EtcdMethod[] {

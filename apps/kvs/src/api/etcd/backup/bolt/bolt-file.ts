@@ -33,16 +33,13 @@ type Visitor = (entry: LeafEntry) => void;
 export class BoltFile {
   /** Whether the file ends with a checksum, which is verified then. */
   readonly hasChecksum: boolean;
-  /** Whether one meta page is invalid, so that the last transaction may be missing. */
-  readonly hasInvalidMeta: boolean;
   readonly #source: ByteSource;
   readonly #meta: StoredMeta;
   readonly #slicer = new TimeSlicer();
 
-  private constructor(source: ByteSource, meta: StoredMeta, hasInvalidMeta: boolean) {
+  private constructor(source: ByteSource, meta: StoredMeta) {
     this.#source = source;
     this.#meta = meta;
-    this.hasInvalidMeta = hasInvalidMeta;
     this.hasChecksum = source.size % SIZE_UNIT === TRAILER_BYTES;
   }
 
@@ -57,9 +54,11 @@ export class BoltFile {
       return undefined;
     }
     if (!PAGE_SIZES.includes(meta.pageBytes)) throw damaged(`it has pages of ${meta.pageBytes} bytes`);
-    const file = new BoltFile(source, meta, first === undefined || second === undefined);
+    const file = new BoltFile(source, meta);
     if (meta.pages * meta.pageBytes > source.size || (source.size % SIZE_UNIT !== 0 && !file.hasChecksum))
       throw damaged(`it is cut short at ${source.size} bytes`);
+    if (first === undefined || second === undefined)
+      throw damaged('one of its two meta pages is invalid, so the last writes may be missing');
     if (file.hasChecksum) await verifyChecksum(source);
     return file;
   }

@@ -7,9 +7,9 @@ import { importStore } from './import-store.js';
 import { cannotImport } from './messages.js';
 
 /**
- * Reads a snapshot of etcd, or a copy of a member's database.
+ * Reads a snapshot of etcd.
  * @param hasShards whether the store that it becomes has shards.
- * @returns undefined if the file is neither.
+ * @returns undefined if the file is no database of etcd.
  * @throws {LocalFileError | CorruptionError | InvalidArgumentError}
  */
 export async function importEtcdFile(name: string, hasShards = false): Promise<ImportedBackup | undefined> {
@@ -21,6 +21,12 @@ export async function importEtcdFile(name: string, hasShards = false): Promise<I
     const { size } = await handle.stat().catch(failed);
     const file = await BoltFile.open({ size, read: (at, length) => readAt(handle, at, length).catch(failed) });
     if (file === undefined) return undefined;
+    if (!file.hasChecksum)
+      throw cannotImport(
+        "it has no checksum, so it is cut short, or is a member's own file, which can lack the last writes. " +
+          'Use a file of "etcdctl snapshot save". If etcd has lost its majority, start one member with ' +
+          '--force-new-cluster for that',
+      );
     const { store, warnings } = await importStore(file);
     const { size: keys, revision, bytes, leases, users } = store;
     if (hasShards && users.areEnabled)

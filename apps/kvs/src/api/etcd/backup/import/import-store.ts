@@ -25,7 +25,7 @@ export interface ImportedStore {
  * @throws {InvalidArgumentError} if it has something that kvs cannot hold.
  */
 export async function importStore(file: BoltFile): Promise<ImportedStore> {
-  const warnings = await fileWarnings(file);
+  const warnings = await checkAlarms(file);
   const { compactRevision, isFromEtcd } = await readMetaBucket(file);
   const kvs = await readKvsBucket(file);
   const users = await importUsers(file, { kvs, isFromEtcd, warnings });
@@ -51,19 +51,17 @@ export async function importStore(file: BoltFile): Promise<ImportedStore> {
   return { store, warnings };
 }
 
-async function fileWarnings(file: BoltFile): Promise<string[]> {
-  const warnings = new Set<string>();
-  if (!file.hasChecksum)
-    warnings.add("it has no checksum, so damage may go unnoticed. A copy of a member's file may lack the last writes");
-  if (file.hasInvalidMeta) warnings.add('one of its two meta pages is invalid, so the last writes may be missing');
-  await file.forEach('alarm', (alarm) => {
-    warnings.add(
-      new StoredMessage(alarm).int64(ALARM_TYPE_FIELD) === NOSPACE
-        ? "etcd's alarm NOSPACE is not imported: kvs has a quota of its own"
-        : "etcd's alarm CORRUPT is not imported: its members differed, so check that this one has the right data",
+/** @returns the warnings. @throws {InvalidArgumentError} if etcd has found that its members differ. */
+async function checkAlarms(file: BoltFile): Promise<string[]> {
+  const types = new Set<bigint>();
+  await file.forEach('alarm', (alarm) => void types.add(new StoredMessage(alarm).int64(ALARM_TYPE_FIELD)));
+  const isFull = types.delete(NOSPACE);
+  if (types.size > 0)
+    throw cannotImport(
+      "it has etcd's alarm CORRUPT, so its members have differed. Find one with the right data, run " +
+        '"etcdctl alarm disarm", and save again from that member',
     );
-  });
-  return [...warnings];
+  return isFull ? ["etcd's alarm NOSPACE is not imported: kvs has a quota of its own"] : [];
 }
 
 async function readMetaBucket(file: BoltFile): Promise<{ compactRevision: number; isFromEtcd: boolean }> {

@@ -33,6 +33,7 @@ export async function importUsers(file: BoltFile, { kvs, isFromEtcd, warnings }:
   // etcd keeps the bucket of kvs, but does not update it. After a change of users there, only etcd's data counts.
   const isCurrent = kvs.users?.revision === auth.revision;
   const seed = (isCurrent ? kvs.users?.seed : undefined) ?? NO_SEED;
+  // Stored by releases before 0.5.0: their files say only by the seed that users were enabled.
   const isEnabled = auth.isEnabled || seed.length > 0;
   const revision = Math.max(auth.revision, FIRST_REVISION + 1);
   const roles = await readRoles(file);
