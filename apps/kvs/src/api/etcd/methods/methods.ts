@@ -185,8 +185,8 @@ function refuseStaleSnapshot(cause: unknown): never {
   // etcdctl would repeat a call that is "unavailable", and never show the message.
   throw new EtcdError(
     GrpcStatus.FAILED_PRECONDITION,
-    'this node cannot catch up with a leader, so its snapshot may lack writes. Try again, or use another node. ' +
-      'To save what it has, run "kvs snapshot save --node ADDRESS --stale"',
+    'this node has no leader, or cannot catch up with it, so its snapshot may lack writes. Try again, or use another ' +
+      'node. To save what it has, run "kvs snapshot save --node ADDRESS --stale"',
     { cause },
   );
 }
