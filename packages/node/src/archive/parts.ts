@@ -4,7 +4,7 @@
  *   backups/HISTORY/ORDER-INDEX-DATE-SIZE-VERSION   a backup, as `raftctl snapshot save` writes it
  *   log/HISTORY/ORDER-INDEX-DATE-SIZE-FIRST         a segment: the entries FIRST to INDEX
  *   verified/HISTORY/INDEX-DATE-EVERY               shows that this backup was read back, and its schedule and build
- *   positions/HISTORY/INDEX-DATE                    the last entry of each shard in this backup, and one of the directory
+ *   positions/HISTORY/INDEX-DATE                    the last entry of each shard in this backup; see `positions.ts`
  *   members/HISTORY/STORE                           shows that the member with this data directory has access
  *   histories/HISTORY/ID                            the record of the history
  *
