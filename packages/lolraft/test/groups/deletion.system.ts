@@ -32,6 +32,18 @@ describe('deleteGroup', () => {
     expect((await failure(append(renewed, 'eu', 'a'))).code).to.equal('GROUP_NOT_FOUND');
   });
 
+  it('spreads to a running node that the request has missed', async () => {
+    const [n1, , n3] = await cluster.startThree();
+    await n1.createGroup('anna');
+    await votes(n3, 'anna');
+    const { members } = (await n1.client.status()).membership;
+    const request = Buffer.from(`anna.${members.find(({ id }) => id === 'n1')!.store}`);
+    await n1.client.call('lol.groups.v1.Groups', 'Delete', request, { node: nodes.members['n1']! });
+    // A new connection starts a check at once.
+    await cluster.restart('n2');
+    await lacks(n3, 'anna');
+  });
+
   it('works on a node without a replica, while the only member is down', async () => {
     const [n1, , n3] = await cluster.startThree();
     await n3.createGroup('anna', { members: ['n3'] });
