@@ -186,6 +186,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'packages/app-sqlite': [
     OPERATOR_SQL,
+    { project: 'packages/app-sqlite', only: /^exported-tasks\b/, sources: /\/import-tasks/ },
     { project: 'packages/app-sqlite', only: /^dump\b/, sources: /\/store\/(dump|folder)\./ },
     { project: 'packages/app-sqlite', only: /^(changes|named-migrations)\.test/ },
     { project: 'packages/app-sqlite', except: /^(chapter|cluster|node-sqlite)\b/ },
@@ -193,6 +194,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/lolraft': [
     { project: 'packages/lolraft', only: /^declared\/restored-database\b/, sources: /\/restored-database/ },
     { project: 'packages/lolraft', only: /^groups\/security\b/, sources: /\/open-groups/ },
+    { project: 'packages/lolraft', only: /^groups\/deletion\b/, sources: /\/groups\/deletions/ },
     { project: 'packages/lolraft', only: /^groups\/restore\b/, sources: /\/groups\/(creator|restore)/ },
     { project: 'packages/lolraft', only: /^groups\/(lost-disks|used-names)\b/, sources: /\/groups\// },
     { project: 'packages/lolraft', only: /^groups\/cluster\b/, sources: /\/groups\// },
