@@ -116,7 +116,7 @@ export async function findRestorePoint(
     branchParts?.segments ?? (await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal));
   let scanned = await scan(archive, segments, backup, limits, options);
   if (!hasShards && !isBranch) {
-    const index = await lastCertainIndex(archive, { backups, segments }, backup, scanned.point, limits, options);
+    const index = await lastCertainIndex(archive, { backups, segments }, backup, scanned.lastRead, limits, options);
     if (index < scanned.point.index) scanned = await scan(archive, segments, backup, { ...limits, index }, options);
   }
   const { point, configuration, isReached, damage, later = [] } = scanned;
@@ -177,13 +177,13 @@ async function lastCertainIndex(
   archive: Archive,
   parts: Parts,
   backup: Backup & Configured,
-  reached: Point,
+  reached: number,
   limits: Point,
   options: SearchOptions,
 ): Promise<number> {
   const { onProgress, signal } = options;
   const all = [...parts.backups, ...parts.segments];
-  const last = all.reduce((max, { index, date }) => (date <= limits.date ? Math.max(max, index) : max), reached.index);
+  const last = all.reduce((max, { index, date }) => (date <= limits.date ? Math.max(max, index) : max), reached);
   const to = Math.min(limits.index, last + 1);
   const later = parts.segments.filter(({ first, index }) => index > backup.index && first <= to);
   const before = await segmentsUpTo(archive, backup, EARLIER_SEGMENTS, signal);
@@ -252,6 +252,8 @@ interface Configured {
 
 interface Scan extends Configured {
   readonly point: Point;
+  /** The last entry that it has passed. Those after the point are no commands, and have later dates. */
+  readonly lastRead: number;
   readonly isReached: boolean;
   /** The next command, if its date has ended the scan. */
   readonly later?: Point;
@@ -259,7 +261,10 @@ interface Scan extends Configured {
   readonly damage?: string | undefined;
 }
 
-/** Follows the log up to the limits, or as far as it is intact. */
+/**
+ * Follows the log up to the limits, or as far as it is intact. The point is the last entry within the limits. Only a
+ * command ends the scan: another entry may have the date of its upload, so a command after it may be earlier.
+ */
 async function scan(
   archive: Archive,
   segments: readonly Segment[],
@@ -268,21 +273,27 @@ async function scan(
   { dateOf, onProgress, signal }: SearchOptions,
 ): Promise<Scan> {
   const { index, date } = backup;
-  const point = { index, date };
+  let point = { index, date };
   let { configuration } = backup;
+  let lastConfiguration = configuration;
+  let lastRead = index;
+  const result = (): Scan => {
+    const isReached = lastRead > point.index || lastRead >= limits.index;
+    return { point, configuration, lastRead, isReached };
+  };
   for await (const read of readLog(archive, segments, { after: index, to: limits.index }, signal)) {
-    if (!(read instanceof DatedBatch)) return { point, configuration, isReached: false, damage: read.damage };
+    if (!(read instanceof DatedBatch)) return { ...result(), damage: read.damage };
     onProgress(`verifying the log: ${pointText(point)}`);
     const { batch } = read;
-    for (let next = batch.firstIndex; next <= batch.lastIndex; point.index = next++) {
-      if (batch.kind(next) === EntryKind.Configuration) configuration = decodeConfiguration(batch.payload(next));
+    for (let next = batch.firstIndex; next <= batch.lastIndex; lastRead = next++) {
+      if (batch.kind(next) === EntryKind.Configuration) lastConfiguration = decodeConfiguration(batch.payload(next));
       const isCommand = batch.kind(next) === EntryKind.Command;
-      const entryDate = (isCommand ? dateOf?.(batch.payload(next)) : undefined) ?? read.dateOf(next);
-      if (entryDate <= limits.date) point.date = entryDate;
-      else if (isCommand) return { point, configuration, isReached: true, later: { index: next, date: entryDate } };
+      const entry = { index: next, date: (isCommand ? dateOf?.(batch.payload(next)) : undefined) ?? read.dateOf(next) };
+      if (entry.date <= limits.date) [point, configuration] = [entry, lastConfiguration];
+      else if (isCommand) return { ...result(), isReached: true, later: entry };
     }
   }
-  return { point, configuration, isReached: point.index >= limits.index };
+  return result();
 }
 
 async function* entriesOf(
