@@ -52,6 +52,13 @@ describe('a node whose snapshots were deleted', () => {
     expect(await files()).to.have.length(groups.length);
   });
 
+  it('takes a new one on request, although it has applied nothing since', async () => {
+    const started = await withoutSnapshots();
+    await using _cluster = started.cluster;
+    for (const group of [...groups, ...groups]) await started.host.group(group).takeSnapshot();
+    expect(await files()).to.have.length(groups.length);
+  });
+
   it('replaces them at its shutdown', async () => {
     const started = await withoutSnapshots();
     await using _cluster = started.cluster;

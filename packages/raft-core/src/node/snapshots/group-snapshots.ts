@@ -212,8 +212,15 @@ export class GroupSnapshots {
     this.#creator.consider();
   }
 
-  /** Takes a snapshot of the applied state, unless the recorded one already covers it. */
-  take(): Promise<TakenSnapshot> {
+  /** Takes a snapshot of the applied state, unless the recorded one already covers it, and the store still has that. */
+  async take(): Promise<TakenSnapshot> {
+    const former = completeSnapshot(this.#deps.consensus.state);
+    const taken = await this.#takeUnlessCovered();
+    if (former?.index !== taken.index || (await this.#reader.confirm(former.tag))) return taken;
+    return await this.#takeUnlessCovered();
+  }
+
+  #takeUnlessCovered(): Promise<TakenSnapshot> {
     const recorded = this.#creator.take();
     return this.#deps.app.durableState === undefined ? recorded : recorded.then((taken) => this.#complete(taken));
   }

@@ -1,6 +1,6 @@
 import { completeSnapshot } from '../../consensus/snapshots/snapshot-offers.js';
 import { crc32c } from '../../model/crc32c.js';
-import { UnavailableError } from '../../model/errors.js';
+import { ClosedError, UnavailableError } from '../../model/errors.js';
 import { MAX_CHUNK_BYTES } from '../../model/messages.js';
 import type { SnapshotPart } from '../../model/service.js';
 import { sameTag } from '../../model/snapshot-record.js';
@@ -8,6 +8,7 @@ import type { SnapshotTag } from '../../model/state.js';
 import type { SnapshotRetention } from './snapshot-retention.js';
 import type { SnapshotDeps } from './deps.js';
 import { openSnapshotBytes } from './parts/open-snapshot.js';
+import { snapshotExists } from './snapshot-exists.js';
 import { checkMeasure, isDamage, measureResource } from './stored.js';
 
 /** A snapshot is verified again after this many milliseconds, and after this multiple of the last check's duration. */
@@ -87,6 +88,16 @@ export class SnapshotReader {
   /** Handles a failed read of `tag`. If the recorded snapshot is damaged, requests a replacement. */
   onReadError(tag: SnapshotTag, error: unknown): void {
     if (isDamage(error)) this.#replace(tag);
+  }
+
+  /** Requests a replacement if the store lacks the snapshot. @returns whether it has it. @throws if the store fails. */
+  async confirm(tag: SnapshotTag): Promise<boolean> {
+    const { signal } = this.#stop;
+    const exists = await snapshotExists(this.#deps.store, tag, signal).catch((error: unknown) => {
+      throw signal.aborted ? new ClosedError('the group') : error;
+    });
+    if (!exists) this.#replace(tag);
+    return exists;
   }
 
   #replace(tag: SnapshotTag): void {
