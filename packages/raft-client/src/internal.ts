@@ -61,4 +61,11 @@ export * from './diagnosis/remedy.js';
 export { AWAITS_RENEWAL, isRefusedBlank } from './diagnosis/refused-blank.js';
 export { type GatedFix, hasBegun, versionProblems } from './diagnosis/versions.js';
 export { isWaitingError, startingProblem, waitingErrorProblem, waitingNodeId } from './diagnosis/waiting.js';
-export { bytesOfParts, nameGroup, saveGroup, type SaveGroupOptions } from './save-group.js';
+export {
+  bytesOfParts,
+  nameGroup,
+  retryBackupStep,
+  saveGroup,
+  saveGroupOnce,
+  type SaveGroupOptions,
+} from './save-group.js';

@@ -6,7 +6,7 @@ import { EXIT } from '../client/exit.js';
 import { table } from '../client/table.js';
 import { processTerminal, type Terminal } from '../client/terminal.js';
 import type { RaftClient } from '@lolraft/raft-client';
-import { isBeginning, phaseOf, requestStatus } from '@lolraft/raft-client/internal';
+import { isBeginning, phaseOf, requestStatus, saveGroup } from '@lolraft/raft-client/internal';
 import { InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
@@ -96,12 +96,8 @@ export async function* freshSnapshot(
     onDivergence: true,
   });
   const { timeout, signal, onDivergence } = input;
-  const options = { timeout, signal };
-  await awaitState(client, node, options);
-  const divergence = onDivergence && (await client.status(node, options)).divergence;
-  if (divergence !== undefined) onDivergence?.(divergence.message);
-  await client.takeSnapshot(node, options);
-  yield* client.readSnapshot(node, { signal });
+  await awaitState(client, node, { timeout, signal });
+  yield* saveGroup(client, { node, timeout, signal, onDivergence });
 }
 
 const TERMINATION_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
@@ -129,7 +125,7 @@ export class Interruption implements Disposable {
 /** One call of `snapshot save` or `snapshot info`. */
 interface SnapshotCall {
   readonly terminal: Terminal;
-  readonly options: { readonly json?: true; readonly force?: true; readonly stale?: true };
+  readonly options: NodeFlags & { readonly json?: true; readonly force?: true };
 }
 
 /** Runs `snapshot save`. @param source A node of one group, or the collector of all shards. */
@@ -153,7 +149,7 @@ export async function saveSnapshot(
   const saving = saveFile(file, parts, readState, options.force === true, isGroup ? progress : () => undefined);
   const saved = await saving.finally(() => terminal.progress(undefined));
   if (options.stale === true) terminal.note(`${program}: warning: with --stale, the file may lack acknowledged writes`);
-  const json = JSON.stringify({ node: isGroup ? source.node : undefined, ...saved });
+  const json = JSON.stringify({ node: isGroup ? source.node : options.node, ...saved });
   const groups = saved.groups === undefined ? '' : `, ${saved.groups} ${saved.groups === 1 ? 'group' : 'groups'}`;
   const line = options.json === true ? json : `${file}: index ${saved.index}, ${saved.size} bytes${groups}`;
   // Keep the summary out of standard output if the snapshot goes there.

@@ -1,5 +1,5 @@
 import type { RaftClient } from '@lolraft/raft-client';
-import { bytesOfParts, nameGroup, saveGroup } from '@lolraft/raft-client/internal';
+import { bytesOfParts, nameGroup, saveGroupOnce } from '@lolraft/raft-client/internal';
 import { AppError, RaftError, UnavailableError } from '@lolraft/raft-core';
 import { forwarded, warnOfUnknownOptions, openResource, type ResourceHeader } from '@lolraft/raft-core/internal';
 import type { ShardClient } from '../client/shard-client.js';
@@ -120,7 +120,7 @@ async function readShard(
 ): Promise<ShardSnapshot> {
   try {
     const index = await confirmKey(group, key, options);
-    const parts = saveGroup(group, { ...options, leaderTimeout: options.timeout, onDivergence });
+    const parts = saveGroupOnce(group, { ...options, leaderTimeout: options.timeout, onDivergence });
     const { header, state, close } = await openResource(bytesOfParts(parts));
     try {
       if (header.index < index) throw new UnavailableError('another node leads the group by now', 'not_applied');
