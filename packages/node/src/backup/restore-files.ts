@@ -23,7 +23,7 @@ import { openBundle } from '../archive/bundle.js';
 import { findClusterPoint } from '../archive/group-restore.js';
 import { isArchive, openArchive, type OpenBucket } from '../archive/location.js';
 import { searchNewestStates, type StateSearch, type StateTest } from '../archive/newest-states.js';
-import { checkRestore, type RestoreOptions, type RestoreTarget } from '../archive/options.js';
+import { checkRestore, limitsOf, type RestoreOptions, type RestoreTarget } from '../archive/options.js';
 import { type ReplayApp, replayBundle } from '../archive/replay.js';
 import type { RestorePoint, SearchOptions } from '../archive/restore-point.js';
 import { type Log, notice } from '../log/log.js';
@@ -76,6 +76,7 @@ export class RestoreFiles {
   #request: RestoreRequest | undefined;
   /** The archive that `fetch` has read. */
   #source: RestoreOptions['from'] | undefined;
+  #pointName: string | undefined;
   #step = '';
   #timer: NodeJS.Timeout | undefined;
 
@@ -108,9 +109,17 @@ export class RestoreFiles {
       throw new InvalidArgumentError(`restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX`);
     using opened = await openArchive(target.from, this.#options.openBucket);
     this.#source = target.from;
-    const isLatest = (target.at ?? target.before) === undefined;
-    const advice = isLatest ? '. If that cluster still runs, give all members one date, or their states differ' : '';
-    return await this.store(this.read(await this.find(opened.archive, target), target, advice), this.warn);
+    const point = await this.find(opened.archive, target);
+    this.#pointName = JSON.stringify([point.history, target.cluster, limitsOf(target)]);
+    return await this.store(this.read(point, target), this.warn);
+  }
+
+  /**
+   * What `fetch` has asked of an archive. If that is still written, each member gets other bytes for the same request,
+   * so they compare this instead.
+   */
+  get pointName(): string | undefined {
+    return this.#pointName;
   }
 
   /** @throws as `findRestorePoint`. */
@@ -120,9 +129,9 @@ export class RestoreFiles {
     return findClusterPoint(archive, target, search);
   }
 
-  /** The bytes for `store`. @param advice ends the log line. */
-  read(point: RestorePoint, target: Omit<RestoreOptions, 'from'>, advice = ''): AsyncIterable<Uint8Array> {
-    notice(this.#log, {}, `restoring ${point.description}${advice}`);
+  /** The bytes for `store`. */
+  read(point: RestorePoint, target: Omit<RestoreOptions, 'from'>): AsyncIterable<Uint8Array> {
+    notice(this.#log, {}, `restoring ${point.description}`);
     return withRequest(requestFor(point.history, target), point.read());
   }
 
@@ -242,7 +251,7 @@ export class RestoreFiles {
 
   clear(): Promise<void> {
     this.pause();
-    this.#file = this.#groups = this.#request = this.#source = undefined;
+    this.#file = this.#groups = this.#request = this.#source = this.#pointName = undefined;
     return rm(this.folder, { recursive: true, force: true });
   }
 }

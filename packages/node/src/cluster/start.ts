@@ -111,7 +111,9 @@ export async function followStartPlan(rule: ClusterRule, options: StartOptions, 
         facts = { ...facts, peers: undefined, archive: facts.archive === 'unreadable' ? 'unknown' : facts.archive };
       else {
         const { restore: sent, ...found } = end;
-        restore = sent ?? restore;
+        // The member that has created the cluster may have read another point of the archive, and only that counts.
+        const isReplaced = wait.restoreName !== undefined && found.initial === 'existing';
+        restore = isReplaced ? undefined : (sent ?? restore);
         facts = { ...facts, found, hasBackup: restore !== undefined };
       }
     }

@@ -265,6 +265,7 @@ async function findStart(
     cluster,
     {
       ...wait,
+      restoreName: files.pointName,
       stored,
       archive: check,
       keepListening: listener.keep,
@@ -274,7 +275,7 @@ async function findStart(
   );
   // A member that a bootstrap record names takes part in the restore, even if another member has written the record.
   const restores = type === 'restore' || (type === 'join' && isBootstrapRecord(membership.members));
-  if (restore !== undefined && type === 'join' && !restores)
+  if ((restore ?? given) !== undefined && type === 'join' && !restores)
     log.warn(
       {},
       `${backup.file} is not used: this node joins a cluster that exists, and gets its state from the leader`,

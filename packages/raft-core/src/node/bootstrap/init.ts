@@ -79,6 +79,11 @@ export interface InitOptions {
   readonly clusterId?: string | undefined;
   /** The backup that the host will be given. */
   readonly restore?: RestoreSource | undefined;
+  /**
+   * @internal Stands in for the digest of `restore`, if the same options may give each member other bytes. Members
+   * with the same name agree. The host must be given `restore` only if this node has created the cluster.
+   */
+  readonly restoreName?: string | undefined;
   /** @internal Lets a client send the backup. The host must then be given `Initialized.restore`. */
   readonly spool?: BackupSpool | undefined;
   /** @internal */
@@ -117,6 +122,7 @@ const INIT_OPTIONS: OptionNames<InitOptions> = {
   group: true,
   clusterId: true,
   restore: true,
+  restoreName: true,
   spool: true,
   hooks: true,
   certificateDate: true,
@@ -160,7 +166,10 @@ export async function waitForInit(options: InitOptions): Promise<Initialized> {
   if (plan.type === 'open' && 'id' in plan.membership.cluster)
     return { ...plan.membership, cluster: plan.membership.cluster };
   invariant(plan.type === 'wait', 'a manual bootstrap opens its store, refuses it, or waits');
-  const restored = restore === undefined ? '' : await restoreDigest(clock, new Map([[groupId(group), restore]]));
+  const restored =
+    restore === undefined
+      ? ''
+      : (options.restoreName ?? (await restoreDigest(clock, new Map([[groupId(group), restore]]))));
   const own = { id, store, name, group, members: members.map((member) => member.id).sort(), restored };
   const ids = { clusterId: options.clusterId, boundTo: identity?.cluster };
   const accepts = { acceptsBackup: options.spool !== undefined, acceptsRequest: true, maxVersion: BUILD_VERSIONS.max };
@@ -682,7 +691,7 @@ class InitWaiter {
       throw new InvalidArgumentError(
         own.restored === ''
           ? `${peer.id} has a backup to restore, and ${own.id} has none: send the command to ${peer.address}`
-          : `${own.id} and ${peer.id} have different backups to restore: give them the same, or only one of them any`,
+          : `${own.id} and ${peer.id} have different backups to restore: give all members the same`,
       );
     return node;
   }
