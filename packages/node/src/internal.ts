@@ -64,7 +64,7 @@ export {
   restoreProgressOf,
   type RestoreReport,
 } from './backup/restore-progress.js';
-export { saveGroups } from './backup/save-groups.js';
+export { type NamedNode, saveGroups } from './backup/save-groups.js';
 export {
   hasAllGroups,
   ONLY_MAIN,

@@ -30,28 +30,41 @@ function nameIn(reservation: string): GroupId {
 export class GroupCensus {
   readonly #client: RaftClient;
   readonly #signal: AbortSignal | undefined;
-  #nodes: readonly { readonly id: string; readonly address: string }[] = [];
+  readonly #source: string | undefined;
+  #nodes: readonly { readonly id: string; readonly address: string; readonly role: string }[] = [];
   readonly #silent = new Map<string, RaftError>();
 
-  private constructor(client: RaftClient, signal?: AbortSignal) {
+  private constructor(client: RaftClient, signal?: AbortSignal, source?: string) {
     this.#client = client;
+    this.#source = source;
     this.#signal = signal;
   }
 
-  /** @throws {RaftError} if `main` has no leader. */
-  static async open(client: RaftClient, signal?: AbortSignal): Promise<GroupCensus> {
-    const census = new GroupCensus(client.group(DEFAULT_GROUP), signal);
+  /** @param source the node that knows the members. Default: the leader of `main`. @throws {RaftError} */
+  static async open(client: RaftClient, signal?: AbortSignal, source?: string): Promise<GroupCensus> {
+    const census = new GroupCensus(client.group(DEFAULT_GROUP), signal, source);
     await census.#findNodes();
     return census;
   }
 
   async #findNodes(): Promise<void> {
-    this.#nodes = (await this.#client.status(undefined, { signal: this.#signal })).membership.members;
+    this.#nodes = (await this.#client.status(this.#source, { signal: this.#signal })).membership.members;
   }
 
   /** The ids of the nodes that have not responded. */
   get silent(): string[] {
     return [...this.#silent.keys()];
+  }
+
+  /** Those of `silent` that run, but without the option `groups`. */
+  get withoutGroups(): string[] {
+    return this.silent.filter((id) => this.#silent.get(id)?.code === 'METHOD_NOT_FOUND');
+  }
+
+  /** A majority of the voters has reserved each name, so `names` may lack one if a majority is silent. */
+  get mayLackNames(): boolean {
+    const voters = this.#nodes.filter(({ role }) => role === 'voter');
+    return 2 * voters.filter(({ id }) => this.#silent.has(id)).length > voters.length;
   }
 
   /** All names that were ever reserved, sorted. @throws {RaftError} */
