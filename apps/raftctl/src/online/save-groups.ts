@@ -1,9 +1,8 @@
-import { saveSnapshot } from '@lolraft/cli/backup/internal';
-import { saveGroups } from '@lolraft/node/internal';
-import { groupsText } from '@lolraft/raft-client/internal';
-import { DEFAULT_GROUP, InvalidArgumentError } from '@lolraft/raft-core';
+import { type GroupSource, groupSource, type NodeFlags, saveSnapshot } from '@lolraft/cli/backup/internal';
+import { type NamedNode, saveGroups } from '@lolraft/node/internal';
+import { DEFAULT_GROUP } from '@lolraft/raft-core';
 import type { OnlineCall } from '../command.js';
-import { findAllGroups } from './find-groups.js';
+import { findAllGroups, isGroupElsewhere } from './find-groups.js';
 import { hasGroupsOption } from './members/all-groups.js';
 import { runsGroups } from './members/group-restore.js';
 
@@ -14,24 +13,43 @@ type Saving = Parameters<typeof saveSnapshot>;
  * @returns the exit code, or undefined if the snapshot of one node is the complete backup.
  */
 export async function saveAllGroups(
-  call: OnlineCall<{ readonly node?: string }>,
+  call: OnlineCall<NodeFlags>,
   [saving, file, readState]: [Saving[0], string, Saving[3]],
 ): Promise<number | undefined> {
   const { client, endpoints, options, terminal } = call;
-  const { running, stopped } = await findAllGroups(client, options.node === undefined ? endpoints : [options.node]);
+  const { running } = await findAllGroups(client, options.node === undefined ? endpoints : [options.node]);
   const found = await Promise.all((running.get(DEFAULT_GROUP) ?? []).map((node) => hasGroupsOption(client, node)));
   // A failed listing must not pass for a cluster without groups.
   if (!(found.length === 0 && options.node === undefined ? await runsGroups(call) : found.includes(true)))
     return undefined;
-  if (options.node === undefined) {
-    const onGroup = (done: number, all: number): void => terminal.progress(`${done} of ${all} groups`);
-    const warn = (text: string): void => terminal.note(`raftctl: warning: ${text}`);
-    return await saveSnapshot(saving, file, (reading) => saveGroups(client, { ...reading, onGroup, warn }), readState);
-  }
-  const others = [...new Set([...running.keys(), ...stopped.keys()])].filter((group) => group !== DEFAULT_GROUP);
-  if (others.length === 0) return undefined;
-  throw new InvalidArgumentError(
-    `this cluster also has ${groupsText(others)}, and one node saves one group: name that with --group, or save ` +
-      'all groups without --node',
-  );
+  const onGroup = (done: number, all: number): void => terminal.progress(`${done} of ${all} groups`);
+  const warn = (text: string): void => terminal.note(`raftctl: warning: ${text}`);
+  const read: Saving[2] = (reading) =>
+    saveGroups(client, { ...reading, from: namedNode(call, reading), onGroup, warn });
+  return await saveSnapshot(saving, file, read, readState);
+}
+
+function namedNode(
+  { client, connection, options }: OnlineCall<NodeFlags>,
+  reading: Parameters<GroupSource['read']>[0],
+): NamedNode | undefined {
+  const { node: address, stale: isStale = false } = options;
+  if (address === undefined) return undefined;
+  return {
+    address,
+    isStale,
+    async hasState(group) {
+      try {
+        const { appliedIndex } = await client.group(group).status(address, { signal: reading.signal });
+        // Without `--stale`, the replica first catches up.
+        return appliedIndex > 0 || !isStale;
+      } catch (error) {
+        if (isGroupElsewhere(error)) return false;
+        throw error;
+      }
+    },
+    async *read(group) {
+      yield* (await groupSource(client.group(group), { ...connection, group }, options)).read(reading);
+    },
+  };
 }

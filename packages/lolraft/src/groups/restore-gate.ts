@@ -108,7 +108,7 @@ export class RestoreGate {
     if (state === 'partial' && this.lost.length > 0)
       return `the restore lacks ${groupsText(this.lost)}: ${BEGIN_AGAIN}`;
     if (state === 'partial' && contents !== undefined && contents.missing.length > 0)
-      return `the restored archive had no backup of ${groupsText(contents.missing)}, ${ADVICE}`;
+      return `the restored archive or file had no backup of ${groupsText(contents.missing)}, ${ADVICE}`;
     return state === 'partial' || (state === 'unknown' && this.seen === 'nothing') ? MAY_LACK_GROUPS : undefined;
   }
 
