@@ -116,6 +116,7 @@ describe('settings of kvs serve', () => {
     });
     for (const [input, message] of [
       [{ backupTo: 's3:bucket' }, /two slashes must follow s3:/],
+      [{ backupTo, groups: 'main,eu' }, /--backup-to archives one group or shards, and --groups/],
       [{ backupEvery: '1h' }, /backupEvery needs backupTo/],
       [{ backupTo, backupEvery: 'daily' }, /backupEvery/],
       [{ backupTo, backupEvery: 24 }, /backupEvery must be a time with a unit/],

@@ -16,12 +16,15 @@ export function asOnlyGroup(source: GroupSource, { group, endpoints }: Connectio
       let isChecked = false;
       // A node that sends a snapshot has started, so it knows its groups.
       for await (const part of source.read(options)) {
-        const others = isChecked ? undefined : await otherGroupsText(client, node, group, flags.node ? [] : endpoints);
-        if (others !== undefined)
+        const others = isChecked ? undefined : await otherGroups(client, node, group, flags.node ? [] : endpoints);
+        if (others !== undefined) {
+          const advice = others.areStopped
+            ? 'no node runs them. Restart the nodes with the option groups (in kvs and lock, --groups), and repeat this'
+            : `pass --group for each, also for ${group}${flags.node ? '. If they are shards, save them all without --node' : ''}`;
           throw new InvalidArgumentError(
-            `nothing was saved, because the file would have only group ${group}, and not ${others}: pass --group ` +
-              `for each, also for ${group}${flags.node ? '. If they are shards, save them all without --node' : ''}`,
+            `nothing was saved, because the file would have only group ${group}, and not ${others.text}: ${advice}`,
           );
+        }
         isChecked = true;
         yield part;
       }
@@ -30,15 +33,15 @@ export function asOnlyGroup(source: GroupSource, { group, endpoints }: Connectio
 }
 
 /** A listing needs metrics, and leaves out a node that fails. The status has a count, except in older builds. */
-async function otherGroupsText(
+async function otherGroups(
   client: RaftClient,
   node: string,
   group: string,
   endpoints: readonly string[],
-): Promise<string | undefined> {
+): Promise<{ readonly text: string; readonly areStopped: boolean } | undefined> {
   const { running, stopped } = await findAllGroups(client, [...new Set([node, ...endpoints])]);
   const names = [...new Set([...running.keys(), ...stopped.keys()])].filter((each) => each !== group);
-  if (names.length > 0) return groupsText(names);
+  if (names.length > 0) return { text: groupsText(names), areStopped: !names.some((each) => running.has(each)) };
   const { id, groupCount } = await client.status(node);
-  return groupCount === undefined ? undefined : `all ${groupCount} groups of ${id}`;
+  return groupCount === undefined ? undefined : { text: `all ${groupCount} groups of ${id}`, areStopped: false };
 }

@@ -138,6 +138,13 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     throw new InvalidArgumentError('restore needs exactly one group: a file holds the state of one');
   if (restore !== undefined && location.type === 'none')
     throw new InvalidArgumentError('restore needs a snapshot location');
+  if (raw['backupTo'] !== undefined && groups.length > 1)
+    throw new InvalidArgumentError(
+      '--backup-to archives one group or shards, and --groups names several: remove one of the two flags. ' +
+        'To back up such groups, run "snapshot save --group" for each',
+    );
+  if (raw['backupTo'] !== undefined && location.type === 'none')
+    throw new InvalidArgumentError('--backup-to needs a snapshot location: set --snapshots');
   const httpListen = text(raw, 'httpListen');
   if (httpListen !== undefined) listenAddress(httpListen);
   const httpTls = choice(raw, 'httpTls', 'off', HTTP_TLS);

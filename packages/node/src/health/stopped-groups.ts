@@ -22,7 +22,8 @@ export function stoppedGroupsCheck(host: RaftHost): Check {
       if (groups.length === 0) return undefined;
       return (
         `it stores ${groupsText(groups)}, which it does not run: mend the cause of a failed start in its log. ` +
-        'If there is none, restart it with all its groups, or remove those that it no longer needs'
+        'If there is none, restart it with the option groups (in kvs and lock, --groups with all of them), or remove ' +
+        'those that it no longer needs'
       );
     },
   };

@@ -55,6 +55,13 @@ function incomplete(text: string): RaftError {
   return new RaftError('UNAVAILABLE', `the restore is incomplete: ${text}`, { outcome: 'unknown', retryable: false });
 }
 
+/** Why some nodes have given no report. Undefined if all have. */
+function silenceText({ silent, withoutGroups }: GroupCensus): string | undefined {
+  const why = (id: string): string =>
+    withoutGroups.includes(id) ? `${id} must run with the option groups` : `${id} is down, or still starts`;
+  return silent.map(why).join(', and ') || undefined;
+}
+
 /** The groups that the backup names but lacks, unless the operator has since restored them, or given them up. */
 async function stillMissing(
   nodes: GroupCensus,
@@ -81,7 +88,7 @@ async function surveyRestore({ client }: OnlineCall): Promise<GroupsRound> {
   const { state, isSettled, unrestored, backup, obstacles } = restore;
   const denial = obstacles.find(({ isDenied }) => isDenied);
   if (denial !== undefined) throw incomplete(denial.text);
-  const cause = nodes.silent.length > 0 ? `${nodes.silent.join(', ')} must run with the option groups` : undefined;
+  const cause = silenceText(nodes);
   if (cause === undefined && backup === undefined && state === 'unknown')
     throw incomplete(`the node with the backup has lost its directory, and only main is restored. ${BEGIN_AGAIN}`);
   if (cause !== undefined || !isSettled) {
@@ -127,7 +134,7 @@ export async function awaitGroups(call: OnlineCall, node: string, deadline: numb
   if (missing.length > 0) {
     terminal.note(`raftctl: missing groups: ${missing.join(', ')}`);
     throw incomplete(
-      `the archive has no backup of ${groupsText(missing)} up to that point. All else is restored, and serves. ` +
+      `the backup lacks ${groupsText(missing)}. All else is restored, and serves. ` +
         'Restore each group of which you have a file by createGroup. Then run "raftctl complete-restore", which ' +
         'gives up the rest (docs/reference/groups.md#a-backup-that-lacks-groups)',
     );
@@ -157,11 +164,9 @@ async function completeRestore(call: CompleteCall): Promise<number> {
   const main = call.client.group(DEFAULT_GROUP);
   const nodes = await GroupCensus.open(main);
   const { state, backup } = await nodes.restoreProgress();
-  if (nodes.silent.length > 0)
-    throw new UnavailableError(
-      `${nodes.silent.join(', ')} must run with the option groups, or be removed`,
-      'not_applied',
-    );
+  const silence = silenceText(nodes);
+  if (silence !== undefined)
+    throw new UnavailableError(`${silence}. This needs all members: remove one that is gone for good`, 'not_applied');
   if (state === 'pending' || (backup !== undefined && backup.lost === undefined))
     throw new UnavailableError('the cluster is still restoring its groups: see "raftctl status"', 'not_applied');
   const givenUp: string[] = [];
