@@ -4,7 +4,8 @@ import path from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
-import { type RaftApp, RESTORE_GAP } from '@lolraft/raft-core';
+import { RaftClient } from '@lolraft/raft-client';
+import { type RaftApp, RESTORE_GAP, UnavailableError } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { run } from '@lolraft/raftctl';
 import { FsArchive } from '@lolraft/snapshot-fs';
@@ -28,6 +29,7 @@ function register({ group, folder }: { readonly group: string; readonly folder: 
     query: () => Buffer.from(state),
     async install(snapshot) {
       state = snapshot === undefined ? '' : await text(snapshot.read());
+      if (state === 'refused') throw new Error('not this state');
     },
     snapshot() {
       const bytes = Buffer.from(state);
@@ -142,7 +144,14 @@ describe('the backup of a cluster with groups', function () {
     mkdirSync(cluster.path('archive'));
     await setMembers(['n1']);
   });
-  afterEach(() => cluster[Symbol.asyncDispose]());
+  const [call, readSnapshot] = [
+    Reflect.get(RaftClient.prototype, 'call'),
+    Reflect.get(RaftClient.prototype, 'readSnapshot'),
+  ];
+  afterEach(() => {
+    Object.assign(RaftClient.prototype, { call, readSnapshot });
+    return cluster[Symbol.asyncDispose]();
+  });
 
   it('restores 100 groups from a file, and then from the archive, each with its data and members', async () => {
     const tenants = Array.from({ length: 98 }, (_, i) => `t${i}`);
@@ -286,6 +295,140 @@ describe('the backup of a cluster with groups', function () {
     expect(await succeeds('complete-restore', '--yes')).not.to.include('young');
     expect(await read('young')).to.equal('of young');
     await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
+  });
+
+  it('ends a restore to a date at that date if main was idle, whatever is lost later', async () => {
+    const from = cluster.path('archive');
+    await startAll(backup({ every: '500ms', prune: false }));
+    await createWithData('anna');
+    await mainIsArchived();
+    await isSavedAgain('anna');
+    await cluster.stop('n1');
+    await startAll(backup());
+    await createWithData('bert');
+    await until(() => backupsOf('bert').length > 0, 'the backup of bert');
+    const at = new Date();
+    await until(() => Date.now() > at.getTime(), 'a later date');
+    await node().deleteGroup('anna');
+    await until(() => archived(/-ended$/).length > 0, 'the end of anna');
+    const earlier = archived(/^log/);
+    await write('main', 'lost');
+    const lost = await until(() => archived(/^log/).find((name) => !earlier.includes(name)), 'a segment');
+    await write('main', 'last');
+    await loseAllDisks();
+    rmSync(path.join(from, lost));
+    await restore([from, '--at', at.toISOString()]);
+    expect([await read('main'), await read('anna')]).to.deep.equal(['', 'of anna']);
+  });
+
+  it('restores one point for members that read an archive at different times', async () => {
+    await startAll({ ...backup(), groups: ['anna'] });
+    await until(() => backupsOf('anna').length > 0 && archived(/-listed$/).length > 0, 'the first backup');
+    await mainIsArchived();
+    await write('main', 'first');
+    await cluster.stop('n1');
+    const [from, later] = [cluster.path('live'), cluster.path('archive')];
+    cpSync(later, from, { recursive: true });
+    await startAll(backup());
+    await write('main', 'second');
+    await node().deleteGroup('anna');
+    await createWithData('bert');
+    await until(() => backupsOf('bert').length > 0 && archived(/-ended$/).length > 0, 'the later backup');
+    await loseAllDisks();
+    await setMembers(IDS);
+    const startOne = async (id: string) =>
+      cluster.adopt(
+        await start({ ...cluster.options(id), cluster: 'copy', app: register, groups: [], restore: { from } }),
+      );
+    const first = startOne('n1');
+    await until(() => cluster.output.includes('n1 restores it'), 'n1 has read the archive');
+    cpSync(later, from, { recursive: true });
+    await Promise.all([first, startOne('n2'), startOne('n3')]);
+    expect(await node('n2').createGroup('bert')).to.equal(true);
+    expect([await read('main', 'n2'), await read('anna', 'n3'), await read('bert')]).to.deep.equal(['first', '', '']);
+  });
+
+  it('saves all groups although a report and a transfer of each one fail', async () => {
+    await startAll();
+    await createWithData('anna');
+    const stall = new UnavailableError('it has been silent', 'unknown');
+    const reported = new Set<string>();
+    RaftClient.prototype.call = function (this: RaftClient, ...args) {
+      const name = Buffer.from(args[2]).toString();
+      if (name !== 'anna' || reported.has(name)) return call.apply(this, args);
+      reported.add(name);
+      return Promise.reject(stall);
+    };
+    let transfers = 0;
+    RaftClient.prototype.readSnapshot = async function* (this: RaftClient, ...args) {
+      const fails = transfers++ % 2 === 0;
+      for await (const part of readSnapshot.apply(this, args)) {
+        yield part;
+        if (fails) throw stall;
+      }
+    };
+    const file = await save();
+    expect([reported.size, transfers]).to.deep.equal([1, 4]);
+    await loseAllDisks();
+    await restore([file]);
+    expect(await read('anna')).to.equal('of anna');
+  });
+
+  it('saves all groups from one node, and with --stale records those that it lacks', async () => {
+    await setMembers(IDS);
+    await startAll();
+    await createWithData('anna');
+    const file = cluster.path('one.backup');
+    const command = ['snapshot', 'save', file, '--force', '--node', cluster.members['n1'] ?? ''];
+    expect(await succeeds(...command)).to.match(/bytes, 2 groups$/);
+    await node('n2').createGroup('pair', { members: ['n2', 'n3'] });
+    const refused = await raftctl(...command);
+    expect([refused.code, refused.said.includes('has no state of group pair')], refused.said).to.deep.equal([2, true]);
+    await cluster.stop('n3');
+    expect((await raftctl('complete-restore')).said).to.include('n3 is down');
+    await cluster.stop('n2');
+    expect(await succeeds(...command, '--stale')).to.match(/only n\d, n\d know[^]*group pair, so the file records/);
+    await loseAllDisks();
+    const [{ code, said }] = await Promise.all([raftctl('init', '--from', file), startAll({ bootstrap: 'manual' })]);
+    expect([code === 0, said.includes('missing groups: pair')], said).to.deep.equal([false, true]);
+    expect(await read('anna')).to.equal('of anna');
+  });
+
+  it('names the group whose state the app refuses', async () => {
+    await startAll();
+    await createWithData('anna');
+    const good = cluster.path('good.backup');
+    renameSync(await save(), good);
+    await write('anna', 'refused');
+    const bad = await save();
+    await loseAllDisks();
+    const starting = startAll({ bootstrap: 'manual' });
+    expect((await raftctl('init', '--from', bad)).said).to.match(/group anna: .*not this state/);
+    await Promise.all([succeeds('init', '--from', good), starting]);
+  });
+
+  it('does not advise to wait if only one member of an automatic bootstrap has a backup', async () => {
+    await startAll();
+    const file = await save();
+    await loseAllDisks();
+    await setMembers(['n1', 'n2']);
+    const options = (id: string) => ({ ...cluster.options(id), cluster: 'copy', app: register, groups: [] });
+    cluster.adopt(await start(options('n1')));
+    const second = start({ ...options('n2'), restore: file });
+    await until(async () => (await raftctl('status')).said.includes('same options bootstrap and restore'), 'advice');
+    await cluster.stop('n1');
+    rmSync(cluster.path('n1'), { recursive: true });
+    for (const each of await Promise.all([start({ ...options('n1'), restore: file }), second])) cluster.adopt(each);
+    await write('main', 'restored');
+  });
+
+  it('names the option groups if the nodes were restarted without it', async () => {
+    await startAll();
+    await createWithData('anna');
+    await cluster.stop('n1');
+    await startAll({ groups: undefined });
+    for (const command of [['snapshot', 'save', cluster.path('file')], ['status']])
+      expect((await raftctl(...command)).said).to.include('with the option groups');
   });
 
   it('refuses the file of another group as main, and then takes the right one', async () => {
@@ -493,9 +636,6 @@ describe('the backup of a cluster with groups', function () {
     const file = await save();
     expect(await succeeds('snapshot', 'save', file, '--force')).to.match(/bytes, 2 groups$/);
     expect(await succeeds('snapshot', 'info', file)).to.match(/^groups +2$/m);
-    expect((await raftctl('snapshot', 'save', '-', '--node', cluster.members['n1'] ?? '')).said).to.include(
-      'group anna',
-    );
     const short = cluster.path('short');
     writeFileSync(short, readFileSync(file).subarray(0, -30));
     expect((await raftctl('snapshot', 'info', short)).code).not.to.equal(0);
