@@ -18,9 +18,10 @@ export function asOnlyGroup(source: GroupSource, { group, endpoints }: Connectio
       for await (const part of source.read(options)) {
         const others = isChecked ? undefined : await otherGroups(client, node, group, flags.node ? [] : endpoints);
         if (others !== undefined) {
+          const ofShards = flags.node ? '. If they are shards, save them all without --node' : '';
           const advice = others.areStopped
             ? 'no node runs them. Restart the nodes with the option groups (in kvs and lock, --groups), and repeat this'
-            : `pass --group for each, also for ${group}${flags.node ? '. If they are shards, save them all without --node' : ''}`;
+            : `pass --group for each, also for ${group}${ofShards}`;
           throw new InvalidArgumentError(
             `nothing was saved, because the file would have only group ${group}, and not ${others.text}: ${advice}`,
           );

@@ -141,8 +141,8 @@ function waitingRemedy(node: SurveyedNode, best: NodeStatus | undefined, hasLead
     // A waiting node joins no member that itself still waits for the automatic bootstrap.
     if (best.term === 0 && best.membership.members.every(({ store }) => store === undefined))
       return byHand(
-        'read its log, because the others wait for it to bootstrap automatically. For a new cluster, give all members ' +
-          'the same options bootstrap and restore, and start each one that you correct with a new directory',
+        'read its log, because the others wait for it to bootstrap automatically. For a new cluster, give all ' +
+          'members the same options bootstrap and restore, and start each one that you correct with a new directory',
       );
     return { ...renewal, advice: `wait: it joins a new cluster within seconds. If this lasts, ${renewal.advice}` };
   }

@@ -181,4 +181,11 @@ export const CHECKPOINTS: readonly Mutant[] = [
     'this.#missing.set(group, tag);',
     'this.#missing.delete(group);',
   ),
+  mutantsOf('packages/raft-core/src/node')(
+    'a-request-gets-a-missing-snapshot',
+    'a missing snapshot is replaced',
+    'snapshots/snapshot-reader',
+    'if (!exists) this.#replace(tag);',
+    'if (!exists) return true;',
+  ),
 ];
