@@ -126,6 +126,17 @@ describe('taking snapshots', () => {
     expect(node.app.released).to.equal(1);
   });
 
+  it('on request, if the store has lost the recorded one', async () => {
+    const { node, clock, write } = await alone();
+    await write('a');
+    for (const count of [1, 2]) {
+      node.snapshots.committed.clear();
+      const call = watch(node.group.takeSnapshot());
+      await clock.advance(1);
+      expect([call.value !== undefined, taken(node).length]).to.deep.equal([true, count]);
+    }
+  });
+
   it('on request during an older snapshot: waits for one that covers everything', async () => {
     const { node, clock, write, applied } = await alone();
     await write('a');
