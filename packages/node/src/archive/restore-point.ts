@@ -119,14 +119,16 @@ export async function findRestorePoint(
     const index = await lastCertainIndex(archive, { backups, segments }, backup, scanned.lastRead, limits, options);
     if (index < scanned.point.index) scanned = await scan(archive, segments, backup, { ...limits, index }, options);
   }
-  const { point, configuration, isReached, damage, later = [] } = scanned;
+  const { point, configuration, lastRead, isReached, damage, later = [] } = scanned;
   // A backup's date is later than that of its last entry, so only shards compare it.
   const dates = hasShards ? backups : [...segments, later].flat();
   checkOrder(archive.location, dates, [...backups, ...segments], limits.date);
-  if (!hasShards && !isReached && point.index < end.index) {
+  // A command of a named app may have its own date, which can be earlier than that of the entry before it.
+  const isPassed = lastRead > point.index && record?.app === undefined;
+  if (!hasShards && !isReached && !isPassed && lastRead < end.index) {
     const next = backups.findLast(({ index }) => index > point.index && index > limits.index);
     throw new CorruptionError(
-      `${archive.location} cannot restore that point, because ${damage ?? `entry ${point.index + 1} is missing`}. ` +
+      `${archive.location} cannot restore that point, because ${damage ?? `entry ${lastRead + 1} is missing`}. ` +
         `The last point before it is ${pointText(point)}: restore to before ${point.index + 1}` +
         (next === undefined ? '' : `. The next one is ${pointText(next)}`),
     );
@@ -277,10 +279,7 @@ async function scan(
   let { configuration } = backup;
   let lastConfiguration = configuration;
   let lastRead = index;
-  const result = (): Scan => {
-    const isReached = lastRead > point.index || lastRead >= limits.index;
-    return { point, configuration, lastRead, isReached };
-  };
+  const result = (): Scan => ({ point, configuration, lastRead, isReached: lastRead >= limits.index });
   for await (const read of readLog(archive, segments, { after: index, to: limits.index }, signal)) {
     if (!(read instanceof DatedBatch)) return { ...result(), damage: read.damage };
     onProgress(`verifying the log: ${pointText(point)}`);
