@@ -53,6 +53,9 @@ export interface RestorePoint {
   readonly history: string;
   /** That of its last entry, in milliseconds since 1970. */
   readonly date: number;
+  readonly index: number;
+  /** That of its last entry up to the date. */
+  readonly term: number;
   /** The nodes that voted at that point. With shards, those of the first shard. */
   readonly voters: readonly string[];
   /** The approximate bytes of `read`. */
@@ -152,6 +155,8 @@ export async function findRestorePoint(
     description: `${what} of the cluster ${historyText(history)}`,
     history: id,
     date: point.date,
+    index: point.index,
+    term: scanned.term,
     voters,
     size,
     read,
@@ -236,8 +241,8 @@ async function intactBackup(
       onProgress(`verifying the backup: ${sizeText(size)} of ${sizeText(backup.size || size)}`);
     });
     try {
-      const { configuration } = await verifyBackupBytes(bytes);
-      return { ...backup, size, configuration };
+      const { configuration, term } = await verifyBackupBytes(bytes);
+      return { ...backup, size, configuration, term };
     } catch (error) {
       if (!isDamage(error)) throw error;
       warn(`${backup.name} is damaged, so an older backup is needed: ${error.message}`);
@@ -248,6 +253,7 @@ async function intactBackup(
 
 interface Configured {
   readonly configuration: Configuration;
+  readonly term: number;
 }
 
 interface Scan extends Configured {
@@ -269,20 +275,21 @@ async function scan(
 ): Promise<Scan> {
   const { index, date } = backup;
   const point = { index, date };
-  let { configuration } = backup;
+  let { configuration, term } = backup;
   for await (const read of readLog(archive, segments, { after: index, to: limits.index }, signal)) {
-    if (!(read instanceof DatedBatch)) return { point, configuration, isReached: false, damage: read.damage };
+    if (!(read instanceof DatedBatch)) return { point, configuration, term, isReached: false, damage: read.damage };
     onProgress(`verifying the log: ${pointText(point)}`);
     const { batch } = read;
     for (let next = batch.firstIndex; next <= batch.lastIndex; point.index = next++) {
       if (batch.kind(next) === EntryKind.Configuration) configuration = decodeConfiguration(batch.payload(next));
       const isCommand = batch.kind(next) === EntryKind.Command;
       const entryDate = (isCommand ? dateOf?.(batch.payload(next)) : undefined) ?? read.dateOf(next);
-      if (entryDate <= limits.date) point.date = entryDate;
-      else if (isCommand) return { point, configuration, isReached: true, later: { index: next, date: entryDate } };
+      if (entryDate <= limits.date) [point.date, term] = [entryDate, batch.term(next)];
+      else if (isCommand)
+        return { point, configuration, term, isReached: true, later: { index: next, date: entryDate } };
     }
   }
-  return { point, configuration, isReached: point.index >= limits.index };
+  return { point, configuration, term, isReached: point.index >= limits.index };
 }
 
 async function* entriesOf(
