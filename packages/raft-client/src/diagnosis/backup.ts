@@ -1,5 +1,7 @@
+import { DEFAULT_GROUP, type NodeStatus } from '@lolraft/raft-core';
 import { durationText, type HostCondition } from '@lolraft/raft-core/internal';
-import type { Problem } from './problem.js';
+import { type Problem, warningOf } from './problem.js';
+import { byHand } from './remedy.js';
 
 export interface BackupSummary {
   /** `pending`: before the first backup, and during an election. `unknown`: no node says, as with older builds. */
@@ -22,6 +24,15 @@ export function backupSummary(hosts: readonly Host[], problems: readonly Problem
   if (age !== undefined) return { state: 'ok', age, ...groups };
   if (hosts.length === 0 || hosts.some(({ date }) => date === undefined)) return { state: 'unknown' };
   return { state: hosts.some(({ backup }) => backup !== undefined) ? 'pending' : 'none' };
+}
+
+/** A leader of 0.4.0, or one without the option `groups`, does not know that it leaves the groups out. */
+export function unsavedGroupsProblems(statuses: readonly NodeStatus[], leader: string | undefined): Problem[] {
+  const { group, backup } = statuses.find(({ id }) => id === leader) ?? {};
+  if (group !== DEFAULT_GROUP || backup === undefined || backup.savesGroups === true) return [];
+  if (!statuses.some((each) => each.backup?.savesGroups === true && each.groupCount !== undefined)) return [];
+  const text = `${leader} leads main, and saves no other group in the archive`;
+  return [warningOf('archive', text, byHand('upgrade it, and give it the option groups'), { subject: leader })];
 }
 
 export function backupText({ state, age, groupsAge }: BackupSummary = { state: 'unknown' }): string {

@@ -19,7 +19,7 @@ import { errorOf, type Problem, problemLine, warningOf } from './problem.js';
 import { type Backlog, type Findings, spareVoters } from './quorum.js';
 import { byCommand, byHand, majorityRemedy } from './remedy.js';
 import { bestOf, type NodeResponse, statusesOf } from './survey.js';
-import { backupSummary } from './backup.js';
+import { backupSummary, unsavedGroupsProblems } from './backup.js';
 import { clockProblems } from './clocks.js';
 import { phaseOf } from './phase.js';
 import { recoveryProblems, withAdviceAfterRecovery } from './after-recovery.js';
@@ -113,7 +113,7 @@ export function diagnose(answers: readonly NodeResponse[], own?: NodeStatus, fix
     (problem) => withAdviceAfterRecovery(problem, best),
   );
   const clocks = new Map(members.filter(({ status }) => status !== undefined).map(({ id, clock }) => [id, clock]));
-  problems.push(...clockProblems(clocks, problems));
+  problems.push(...clockProblems(clocks, problems), ...unsavedGroupsProblems(statuses, leader));
   if (leader !== undefined && hasBegun(best)) problems.push(...versionProblems([best.clusterVersion], fixes));
   return { best, members, leader, problems, quorums: [quorum], backlogs, backup: backupSummary(statuses, problems) };
 }

@@ -598,6 +598,8 @@ export interface BackupStatus {
   readonly age?: number;
   /** With groups beside `main`: milliseconds since the oldest of their newest backups. */
   readonly groupsAge?: number;
+  /** Whether the node saves the groups beside `main` while it leads that. */
+  readonly savesGroups?: boolean;
 }
 
 /** How a replica differs from others, or from its own log. */

@@ -7808,6 +7808,9 @@ export namespace lol {
             /** With groups beside main: milliseconds since the oldest of their newest backups. */
             groupsAge?: (number|null);
 
+            /** Whether the node saves the groups beside main while it leads that. */
+            savesGroups?: (boolean|null);
+
             /**
              * Encodes the specified BackupStatus message. Does not implicitly {@link lol.v1.BackupStatus.verify|verify} messages.
              * @param message BackupStatus message or plain object to encode
@@ -7837,6 +7840,9 @@ export namespace lol {
 
                 /** With groups beside main: milliseconds since the oldest of their newest backups. */
                 groupsAge?: (number|null);
+
+                /** Whether the node saves the groups beside main while it leads that. */
+                savesGroups?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -3386,6 +3386,7 @@ class lol_v1_BackupStatus {
   constructor(properties) {
     this.age = null;
     this.groupsAge = null;
+    this.savesGroups = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3393,6 +3394,7 @@ class lol_v1_BackupStatus {
     let v;
     if ((v = m.age) != null) w.uint32(9).double(v);
     if ((v = m.groupsAge) != null) w.uint32(17).double(v);
+    if ((v = m.savesGroups) != null) w.uint32(24).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3403,6 +3405,7 @@ class lol_v1_BackupStatus {
       switch (tag) {
         case 9: m.age = r.double(); break;
         case 17: m.groupsAge = r.double(); break;
+        case 24: m.savesGroups = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -38,7 +38,7 @@ export function conditionToProto(condition: HostCondition): Fields {
 export function conditionFromProto(fields: Fields): HostCondition {
   const { problems: sent, date, backup, ready, lastMigration, groupCount } = fields;
   const problems = (sent ?? []).slice(0, MAX_PROBLEMS).map(checkFromProto);
-  const { age, groupsAge } = backup ?? {};
+  const { age, groupsAge, savesGroups } = backup ?? {};
   return {
     ...(problems.length > 0 && { problems }),
     ...(typeof date === 'number' && Number.isFinite(date) && { date }),
@@ -46,6 +46,7 @@ export function conditionFromProto(fields: Fields): HostCondition {
       backup: {
         ...(typeof age === 'number' && { age: measured('the age of the backup', age) }),
         ...(typeof groupsAge === 'number' && { groupsAge: measured("the age of the groups' backups", groupsAge) }),
+        ...(savesGroups === true && { savesGroups }),
       },
     }),
     ...(typeof ready === 'boolean' && { ready }),
