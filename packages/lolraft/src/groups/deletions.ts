@@ -2,7 +2,7 @@
  * How a group ends on all nodes. No log lists the groups, so a mark of deletion spreads from node to node:
  *
  * 1. A mark is durable before its node deletes a replica, and is never taken back.
- * 2. Only a caller with the role admin makes a mark. Other nodes get it from that caller, or copy it.
+ * 2. Only a caller with the role admin makes a mark, or a restore. Other nodes get it from that caller, or copy it.
  * 3. Marks pass only between stores that `main` binds, so another cluster at a member's address deletes nothing here.
  * 4. A node deletes each marked replica that it has or gets, and neither creates nor joins a marked group.
  * 5. A deletion succeeds once a majority of the voters of `main` has the mark, so it outlasts what `main` outlasts.

@@ -56,7 +56,7 @@ export class RestoreGate {
   /** Undefined unless this node has the list of the backup's groups. */
   get backup(): BackupSummary | undefined {
     const { contents, lost } = this.#record ?? {};
-    return contents && { saved: contents.saved.length, missing: contents.missing, lost };
+    return contents && { saved: contents.saved.length, missing: contents.missing, doubt: contents.doubt, lost };
   }
 
   /** A lack of rights comes first, because it does not end by itself. */
@@ -65,11 +65,11 @@ export class RestoreGate {
     return this.#record?.state === 'complete' ? undefined : (all.find(({ isDenied }) => isDenied) ?? all[0]);
   }
 
-  /** That of `problem`: an error while groups that the backup names are not there. */
+  /** That of `problem`: an error while groups that the backup names are not there, or if it has a doubt. */
   get severity(): 'error' | 'warning' {
     const { state, contents } = this.#record ?? {};
     const absent = state === 'partial' ? this.lost : (contents?.saved ?? []);
-    return absent.length + (contents?.missing.length ?? 0) > 0 ? 'error' : 'warning';
+    return absent.length + (contents?.missing.length ?? 0) > 0 || contents?.doubt !== undefined ? 'error' : 'warning';
   }
 
   /** @throws {CorruptionError} */
@@ -109,6 +109,8 @@ export class RestoreGate {
       return `the restore lacks ${groupsText(this.lost)}: ${BEGIN_AGAIN}`;
     if (state === 'partial' && contents !== undefined && contents.missing.length > 0)
       return `the restored archive had no backup of ${groupsText(contents.missing)}, ${ADVICE}`;
+    if (state === 'partial' && contents?.doubt !== undefined)
+      return `the restore may lack groups, because ${contents.doubt}, ${ADVICE}`;
     return state === 'partial' || (state === 'unknown' && this.seen === 'nothing') ? MAY_LACK_GROUPS : undefined;
   }
 

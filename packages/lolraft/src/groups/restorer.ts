@@ -40,7 +40,7 @@ import {
 import { isDeleted, newestMembership } from './decide.js';
 import { mainMembership, type Membership, type Report } from './report.js';
 import { otherStores } from './reservation-fetcher.js';
-import { reservationOf, type Reservations } from './reservations.js';
+import { deletionMarkOf, type Reservations } from './reservations.js';
 import { MAY_LACK_GROUPS, type RestoreGate, STILL_RESTORING } from './restore-gate.js';
 import { fetchBackupContents } from './service.js';
 import type { Survey } from './survey.js';
@@ -56,8 +56,6 @@ const POLL = { min: 100, max: 500 };
 const RECHECK_INTERVAL = 3_000;
 /** Milliseconds for which one round waits for the members of a group. */
 const ROUND_TIMEOUT = 10_000;
-/** Stands for the stores of the old cluster. A name that an absent store has reserved stays used. */
-const FORMER_STORE = 'f04e4'.padEnd(32, '0');
 
 export interface RestorerDeps {
   readonly host: RaftHost;
@@ -205,7 +203,7 @@ export class GroupRestorer {
   }
 
   #reserveEnded({ ended }: GroupsContents): Promise<void> {
-    return this.#deps.reservations.add(ended.map((id) => reservationOf(id, FORMER_STORE)));
+    return this.#deps.reservations.add(ended.map(deletionMarkOf));
   }
 
   /** Records the result, by rule 5. @param unconfirmed the groups that no node has seen serve. */

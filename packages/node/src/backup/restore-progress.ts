@@ -8,6 +8,8 @@ export interface BackupSummary {
   readonly saved: number;
   /** The groups that it names, but lacks. */
   readonly missing: readonly GroupId[];
+  /** See `GroupsContents.doubt`. */
+  readonly doubt?: string | undefined;
   /** See `RestoreRecord.lost`. Absent until the node has checked the groups. */
   readonly lost?: readonly GroupId[] | undefined;
 }

@@ -48,6 +48,7 @@ interface GroupsRound extends Round {
   readonly lost?: readonly string[];
   /** See `stillMissing`. */
   readonly missing?: readonly string[];
+  readonly doubt?: string | undefined;
 }
 
 /** The cluster exists, and no repetition of the command helps by itself. */
@@ -94,7 +95,7 @@ async function surveyRestore({ client }: OnlineCall): Promise<GroupsRound> {
   const isPartial = state !== 'complete';
   // In a complete restore, the operator has given them up.
   if (lost.length > 0) return { ...round, isDone: !isPartial, lost, progress: `the restore lacks ${groupsText(lost)}` };
-  return { ...round, isDone: true, isPartial, missing, saved: backup?.saved };
+  return { ...round, isDone: true, isPartial, missing, saved: backup?.saved, doubt: backup?.doubt };
 }
 
 /**
@@ -137,6 +138,11 @@ export async function awaitGroups(call: OnlineCall, node: string, deadline: numb
       'unknown',
       `the group main is restored, but not yet all others (${progress ?? 'the nodes record the end'}). The nodes go ` +
         'on by themselves: keep their directories, and see "raftctl status" and their logs',
+    );
+  if (isPartial === true && last.doubt !== undefined)
+    throw incomplete(
+      `groups may be missing, and deleted ones may be back, because ${last.doubt}. All else serves. Check the ` +
+        'groups, and then run "raftctl complete-restore" (docs/reference/groups.md#a-backup-that-lacks-groups)',
     );
   if (isPartial === true) terminal.note(PARTIAL);
   return saved;

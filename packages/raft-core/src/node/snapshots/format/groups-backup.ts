@@ -23,6 +23,8 @@ export type GroupsSection =
 export interface GroupsContents extends Readonly<Record<GroupsSection['type'], readonly GroupId[]>> {
   /** False if the cluster may have had groups that are not listed. */
   readonly listsAll: boolean;
+  /** Why, if its archive should have listed them. */
+  readonly doubt?: string | undefined;
 }
 
 const jsonBlock = (kind: BlockKind, value: object): Uint8Array =>
@@ -32,6 +34,7 @@ const jsonBlock = (kind: BlockKind, value: object): Uint8Array =>
 export async function* encodeGroupsBackup(
   sections: AsyncIterable<GroupsSection> | Iterable<GroupsSection>,
   listsAll: boolean,
+  doubt?: string,
 ): AsyncGenerator<Uint8Array, void> {
   yield copyBytes(MAGIC);
   for await (const section of sections) {
@@ -41,7 +44,7 @@ export async function* encodeGroupsBackup(
         for (let at = 0; at < chunk.length; at += MAX_BLOCK_BYTES)
           yield encodeBlock(BlockKind.State, chunk.subarray(at, at + MAX_BLOCK_BYTES));
   }
-  yield jsonBlock(BlockKind.End, { listsAll });
+  yield jsonBlock(BlockKind.End, { listsAll, doubt });
 }
 
 export function beginsGroupsBackup(head: Uint8Array): boolean {
@@ -74,7 +77,8 @@ export async function readGroupsBackup(
       else block = (await blocks.next()).value;
     }
     if (block?.kind !== BlockKind.End || seen.size === 0) throw outOfOrder();
-    return { ...lists, listsAll: decodeObject(block.payload)['listsAll'] === true };
+    const { listsAll, doubt } = decodeObject(block.payload);
+    return { ...lists, listsAll: listsAll === true, ...(typeof doubt === 'string' && { doubt }) };
   } finally {
     await blocks.return();
   }
