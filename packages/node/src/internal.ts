@@ -55,7 +55,7 @@ export { refuseAppCall } from './http/app-call.js';
 export { probeHealth, type HealthProbeTls } from './health/probe.js';
 export { isPassed } from './health/check.js';
 export { findClusterPoint } from './archive/group-restore.js';
-export { listGroups as listArchivedGroups } from './archive/group-parts.js';
+export { findLists, listGroupBackups, readList, verifyGroupBackup } from './archive/group-parts.js';
 export { GroupCensus } from './backup/group-census.js';
 export {
   type BackupSummary,

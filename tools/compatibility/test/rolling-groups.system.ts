@@ -23,13 +23,17 @@ function clientsOf({ addresses }: ProcessCluster) {
   return { raft, numbers, [Symbol.asyncDispose]: () => numbers.close() };
 }
 
-const verify = (checkout: string, archive: string) =>
-  promisify(execFile)(process.execPath, [
-    path.join(checkout, 'apps/raftctl/bin/raftctl.cjs'),
-    'archive',
-    'verify',
-    archive,
-  ]);
+const raftctl = (checkout: string, ...args: string[]) =>
+  promisify(execFile)(process.execPath, [path.join(checkout, 'apps/raftctl/bin/raftctl.cjs'), ...args]);
+
+const verify = (checkout: string, archive: string) => raftctl(checkout, 'archive', 'verify', archive);
+
+/** Its output, whatever the exit code. */
+async function status(addresses: readonly string[]): Promise<string> {
+  const result = await raftctl(ROOT, 'status', '--endpoints', addresses.join()).catch((error: unknown) => error);
+  const { stdout, stderr } = result as { stdout: string; stderr: string };
+  return stdout + stderr;
+}
 
 (RELEASED !== undefined && hasGroups(RELEASED) ? describe : describe.skip)(
   'groups with an archive on a mix of the released build and this one',
@@ -64,6 +68,10 @@ const verify = (checkout: string, archive: string) =>
         cluster.node('n1').process?.kill('SIGUSR2');
         await until(() => /^deleted$/m.test(cluster.log('n1')), 'the group is deleted');
         await deploy('n1', 'old', 'SIGKILL');
+        // The released build saves no group, so the archive proves nothing about its term.
+        const isDoubted = (error: { stdout: string }): boolean => error.stdout.includes('has not saved the groups');
+        await until(() => verify(ROOT, archive).then(() => false, isDoubted), 'the verification fails');
+        expect(await status(cluster.addresses)).to.include('n1 leads main, and saves no other group');
         await deploy('n3', 'new', 'SIGTERM');
         await deploy('n1', 'new', 'SIGTERM');
       };

@@ -3,12 +3,13 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, write
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
+import { gunzipSync } from 'node:zlib';
 import { connectionOf } from '@lolraft/cli';
 import { type RaftApp, RESTORE_GAP } from '@lolraft/raft-core';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { run } from '@lolraft/raftctl';
 import { FsArchive } from '@lolraft/snapshot-fs';
-import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';
+import { freePorts, LocalCluster, makeLeader, until } from '@lolraft/tool-process-kit';
 import { namesIn } from '@lolraft/tool-storage-testkit/suites';
 import { expect } from 'chai';
 import { type RaftAppNode, type RaftAppStartOptions, start } from 'lolraft';
@@ -62,6 +63,13 @@ describe('the backup of a cluster with groups', function () {
     const isNew = (name: string): boolean => Number.parseInt(path.basename(name), 10) > since;
     await until(() => backupsOf(group).filter(isNew).length >= 2, `a new backup of ${group}`);
   }
+
+  const lists = (): string[] => archived(/^all-groups.*-\w{8}-\d+$/);
+  const isListed = (group: string, state: string): Promise<void> =>
+    until(() => {
+      const texts = lists().map((name) => gunzipSync(readFileSync(path.join(cluster.path('archive'), name))));
+      return texts.some((each) => each.includes(`["${group}",{"state":"${state}"`));
+    }, `${group} is listed as ${state}`);
 
   const mainIsArchived = (): Promise<void> =>
     until(() => archived(/^verified/).some((name) => name.split(path.sep).length === 3), 'main is archived');
@@ -118,6 +126,18 @@ describe('the backup of a cluster with groups', function () {
       startAll({ bootstrap: 'manual', ...options }),
     ]);
     return said;
+  }
+
+  /** Both `archive verify` and `init --from` fail, and no group begins empty. The restored cluster then runs. */
+  async function expectIncomplete(from: string, cause: RegExp): Promise<void> {
+    const verified = await raftctl('archive', 'verify', from);
+    const [restored] = await Promise.all([raftctl('init', '--from', from), startAll({ bootstrap: 'manual' })]);
+    for (const { code, said } of [verified, restored, await raftctl('status')]) {
+      expect(code, said).not.to.equal(0);
+      expect(said).to.match(cause);
+    }
+    const [refused] = await Promise.allSettled([node().createGroup('empty', { timeout: 300 })]);
+    expect(refused).to.nested.include({ 'reason.code': 'UNAVAILABLE' });
   }
 
   async function createWithData(...groups: string[]): Promise<void> {
@@ -221,16 +241,8 @@ describe('the backup of a cluster with groups', function () {
     expect((await raftctl('status')).said).not.to.match(/secret|deleteGroup/);
     expect(backupsOf('good')).to.have.length(1);
     await loseAllDisks();
-    const mark = path.join(cluster.path('archive'), archived(/bad.\d+-\d+-\w+-created$/)[0] ?? '');
-    const verifyAtAge = async (age: number): Promise<unknown[]> => {
-      const aged = mark.replace(/\d+(?=-\d+-\w+-created$)/, String(Date.now() - age));
-      renameSync(mark, aged);
-      const { code, said } = await raftctl('archive', 'verify', cluster.path('archive'));
-      renameSync(aged, mark);
-      return [code, /no backup (yet )?of group bad/.test(said), said.includes('all is well')];
-    };
-    expect(await verifyAtAge(0)).to.deep.equal([0, true, false]);
-    expect(await verifyAtAge(15_000)).to.deep.equal([1, true, false]);
+    const verified = await raftctl('archive', 'verify', cluster.path('archive'));
+    expect([verified.code, verified.said.includes('no backup of group bad')]).to.deep.equal([1, true]);
     const init = ['init', '--from', cluster.path('archive')];
     const [first] = await Promise.all([raftctl(...init), startAll({ bootstrap: 'manual' })]);
     for (const { code, said } of [first, await raftctl(...init)]) {
@@ -248,7 +260,7 @@ describe('the backup of a cluster with groups', function () {
   it('misses a group that was lost before its first backup, but none that began after the point', async () => {
     const from = cluster.path('archive');
     await startAll({ ...backup(), groups: ['anna'] });
-    await until(() => backupsOf('anna').length > 0 && archived(/-listed$/).length > 0, 'the first backup');
+    await until(() => backupsOf('anna').length > 0, 'the first backup');
     await mainIsArchived();
     const before = String((await write('main', 'point')).index + 1);
     const at = new Date().toISOString();
@@ -259,11 +271,10 @@ describe('the backup of a cluster with groups', function () {
     await node().deleteGroup('brief');
     await cluster.stop('n1');
     await startAll(backup({ logInterval: 5_000 }));
-    await until(() => archived(/-ended$/).length > 0, 'the end of the group');
+    await isListed('brief', 'ended');
     await createWithData('young');
     const restoreYoung = cluster.path('young.backup');
     await succeeds('snapshot', 'save', restoreYoung, '--group', 'young');
-    await until(() => archived(/young.*-created$/).length > 0, 'the mark of the group');
     await loseAllDisks();
     for (const name of backupsOf('young')) rmSync(path.join(from, name));
 
@@ -286,6 +297,116 @@ describe('the backup of a cluster with groups', function () {
     expect(await succeeds('complete-restore', '--yes')).not.to.include('young');
     expect(await read('young')).to.equal('of young');
     await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
+  });
+
+  it('misses the groups of a lost folder, of a lost log, and with swapped files', async () => {
+    await startAll(backup());
+    await mainIsArchived();
+    await createWithData('anna', 'bert');
+    await until(() => backupsOf('anna').length > 0 && backupsOf('bert').length > 0, 'the backups');
+    await loseAllDisks();
+    const copy = cluster.path('copy');
+    const [anna = '', bert = ''] = ['anna', 'bert'].map((group) => path.join(copy, backupsOf(group)[0] ?? ''));
+    const remove = (folder: string) => () => rmSync(path.resolve(copy, folder), { recursive: true });
+    const swap = (): void => {
+      const bytes = readFileSync(anna);
+      renameSync(bert, anna);
+      writeFileSync(bert, bytes);
+    };
+    for (const [harm, cause] of [
+      [remove(path.dirname(anna)), /no backup of group anna/],
+      [remove('groups'), /no backup of .*anna.*bert/],
+      [remove('log'), /no backup of .*anna.*bert/],
+      [remove('all-groups'), /no intact list/],
+      [swap, /no backup of .*anna.*bert/],
+    ] as const) {
+      rmSync(copy, { recursive: true, force: true });
+      cpSync(cluster.path('archive'), copy, { recursive: true });
+      harm();
+      await expectIncomplete(copy, cause);
+      await loseAllDisks();
+    }
+  });
+
+  it('warns of a leader without the option groups, and doubts a restore of its term', async () => {
+    await setMembers(IDS);
+    await startAll({ ...backup(), groups: ['anna'] });
+    await until(() => backupsOf('anna').length > 0, 'the backup');
+    await mainIsArchived();
+    await cluster.stop('n3');
+    cluster.adopt(await start({ ...cluster.options('n3'), cluster: 'tenants', app: register, ...backup() }));
+    await makeLeader(node().client, 'n3' as never);
+    await until(async () => (await raftctl('status')).said.includes('n3 leads main, and saves no other'), 'a warning');
+    for (const id of IDS) await cluster.stop(id);
+    await loseAllDisks();
+    await expectIncomplete(cluster.path('archive'), /has not saved the groups/);
+    await succeeds('complete-restore', '--yes');
+    await succeeds('init', '--from', cluster.path('archive'));
+  });
+
+  it('lists the last creation and deletion at an orderly stop', async () => {
+    await startAll();
+    await createWithData('gone');
+    await cluster.stop('n1');
+    await startAll(backup({ logInterval: 60_000 }));
+    await mainIsArchived();
+    await node().deleteGroup('gone');
+    await createWithData('young');
+    await loseAllDisks();
+    await expectIncomplete(cluster.path('archive'), /no backup of group young/);
+    await succeeds('complete-restore', '--yes');
+    expect(await node().createGroup('gone')).to.equal(false);
+    // An ended group of the old cluster is not a lost one of this.
+    expect(await succeeds('snapshot', 'save', cluster.path('file'))).not.to.include('gone');
+  });
+
+  it('is complete after each orderly stop, at once or one by one', async () => {
+    await setMembers(IDS);
+    const options = { ...backup(), groups: ['anna'] };
+    await startAll(options);
+    await until(() => backupsOf('anna').length > 0, 'the backup');
+    await mainIsArchived();
+    for (const order of [
+      [IDS],
+      [IDS],
+      [IDS],
+      [['n1'], ['n2'], ['n3']],
+      [['n3'], ['n2', 'n1']],
+      [['n1', 'n2'], ['n3']],
+    ]) {
+      await makeLeader(node().client, 'n1' as never);
+      await write('main', 'last');
+      for (const ids of order) await Promise.all(ids.map((id) => cluster.stop(id)));
+      await succeeds('archive', 'verify', cluster.path('archive'));
+      await startAll(options);
+    }
+    await loseAllDisks();
+    expect(await restore([cluster.path('archive')])).not.to.include('complete-restore');
+  });
+
+  it('reports a lost group as missing until it is deleted', async () => {
+    await setMembers(IDS);
+    await startAll();
+    await node('n3').createGroup('far', { members: ['n3'] });
+    await cluster.stop('n3');
+    await succeeds('remove', 'n3', '--group', 'main');
+    await Promise.all(['n1', 'n2'].map((id) => cluster.stop(id)));
+    const { n3: _, ...members } = cluster.members;
+    cluster.members = members;
+    await startAll(backup());
+    const warns = async (): Promise<boolean> => /group far, because its nodes/.test((await raftctl('status')).said);
+    await until(warns, 'status warns');
+    await mainIsArchived();
+    const file = cluster.path('lost.backup');
+    expect(await succeeds('snapshot', 'save', file)).to.include('the nodes of group far have left');
+    expect((await raftctl('archive', 'verify', cluster.path('archive'))).said).to.include('no backup of group far');
+    await node().deleteGroup('far');
+    await isListed('far', 'ended');
+    await until(async () => !(await warns()), 'the warning ends');
+    await succeeds('archive', 'verify', cluster.path('archive'));
+    await loseAllDisks();
+    const [{ code, said }] = await Promise.all([raftctl('init', '--from', file), startAll({ bootstrap: 'manual' })]);
+    expect([code === 0, said.includes('missing groups: far')], said).to.deep.equal([false, true]);
   });
 
   it('refuses the file of another group as main, and then takes the right one', async () => {
@@ -382,7 +503,7 @@ describe('the backup of a cluster with groups', function () {
     move('clone', 'n1');
     await startAll(options);
     await node().deleteGroup('bert');
-    await until(() => archived(/-ended$/).length > 0, 'the end of the group');
+    await isListed('bert', 'ended');
     await live('clone');
     copy('of-the-original', 'archive');
 

@@ -30,7 +30,9 @@ import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
 import type { BackupSource } from './backups.js';
 import { type ArchiveDeps, ArchiveProblem } from './deps.js';
+import { type EntryId, idIn } from './entry-id.js';
 import { GroupBackups } from './group-backups.js';
+import { GroupLister } from './group-lister.js';
 import { POLL_INTERVAL, startLeaderWork } from './leader-work.js';
 import { LogLag } from './log-lag.js';
 import { LogTail } from './log-tail.js';
@@ -93,6 +95,12 @@ export class Archiver {
   #member: MemberWork | undefined;
   #term: TermWork | undefined;
   #replayStart = new ReplayStart(0, 0);
+  /** The last term in which this process has led, and the last entry that it has applied, if it has groups. */
+  #ledTerm: number | undefined;
+  #lastApplied: EntryId | undefined;
+  /** Once `close` has begun: the history that has this log, and the first entry since then of `#ledTerm`. */
+  #closing: { history?: string; entry?: EntryId } | undefined;
+  #lister: GroupLister | undefined;
   #host: RaftHost | undefined;
   #timer: NodeJS.Timeout | undefined;
 
@@ -121,10 +129,17 @@ export class Archiver {
       if (batch === undefined) return;
       this.#tail.add(batch, Date.now());
       if (hasLog) this.#replayStart.onApplied(batch);
+      if (app.otherGroups !== undefined) this.#noteApplied(idIn(batch, index));
     });
+    // A term may be shorter than the interval of `#update`.
+    host.events.on('state', ({ group, role, term }) => {
+      if (group === id && role === 'leader') this.#ledTerm = term;
+    });
+    if (own?.status().role === 'leader') this.#ledTerm = own.status().term;
     host.backupStatus = () => {
       const groupsAge = this.#term?.groups?.age;
-      return { ...this.report.status(), ...(groupsAge !== undefined && { groupsAge }) };
+      const savesGroups = app.otherGroups && { savesGroups: true };
+      return { ...this.report.status(), ...savesGroups, ...(groupsAge !== undefined && { groupsAge }) };
     };
     this.#timer = setInterval(() => this.#update(host, origin), POLL_INTERVAL).unref();
   }
@@ -153,6 +168,7 @@ export class Archiver {
   /** Uploads the last entries, for up to `FLUSH_TIMEOUT`, and stops all work. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
+    this.#closing = {};
     this.#term?.stop.abort();
     // The node may close before the first check of its era has begun or ended.
     if (this.#host !== undefined && this.#isMemberStale(this.#host, this.#group)) this.#replaceMember(this.#host);
@@ -160,6 +176,22 @@ export class Archiver {
     if (member !== undefined && this.#options.app.saveShards === undefined) await this.#flush(member);
     this.#switchBackup.drop();
     member?.stop.abort();
+  }
+
+  /** Call it after the host has closed. If all nodes stop, this one may have led a term after `close`. */
+  async listLastTerm(): Promise<void> {
+    const { history, entry } = this.#closing ?? {};
+    if (history === undefined || entry === undefined) return;
+    const stored = this.#listerOf(history, entry.term)
+      ?.store(() => Promise.resolve(entry), AbortSignal.timeout(FLUSH_TIMEOUT))
+      .catch((err: unknown) => this.#options.log.warn({ err }, 'the last list of the groups is not in the archive'));
+    await waitAtMost(systemClock(), Promise.resolve(stored), FLUSH_TIMEOUT);
+  }
+
+  #noteApplied(entry: EntryId): void {
+    this.#lastApplied = entry;
+    const closing = this.#closing;
+    if (closing && entry.term === this.#ledTerm && entry.term !== closing.entry?.term) closing.entry = entry;
   }
 
   async #flush({ group, stop, check }: MemberWork): Promise<void> {
@@ -171,10 +203,11 @@ export class Archiver {
       const deps = { ...this.#depsOf(group, stop), history };
       const upload = new LogUpload(deps, this.#tail);
       const knownEnd = this.#term?.history === history ? this.#term.upload?.end : undefined;
-      err = await upload.flush(knownEnd).then(
+      err = await this.#flushWithList(deps, upload, knownEnd).then(
         (isStored) => (isStored ? undefined : unstored),
         (error: unknown) => error,
       );
+      if (err === undefined && this.#closing !== undefined) this.#closing.history = history;
       await this.#switchBackup.step(deps, upload.end !== undefined);
     };
     await waitAtMost(
@@ -183,6 +216,26 @@ export class Archiver {
       FLUSH_TIMEOUT,
     );
     if (err !== undefined) this.#options.log.warn({ err }, 'the last entries may not be in the archive');
+  }
+
+  /** As `LogUpload.flush`. If this node has led the term of its last entry, it also lists the groups. */
+  async #flushWithList(deps: ArchiveDeps, upload: LogUpload, knownEnd?: number): Promise<boolean> {
+    const { appliedIndex } = deps.group.status();
+    const known = this.#lastApplied?.index === appliedIndex ? this.#lastApplied : undefined;
+    // It is read first, so that the upload has it.
+    const entry = known ?? (this.#options.app.otherGroups && (await upload.ownLog.idOf(appliedIndex)));
+    const isStored = await upload.flush(knownEnd);
+    if (isStored && entry !== undefined && entry.term === this.#ledTerm)
+      await this.#listerOf(deps.history, entry.term)?.store(() => Promise.resolve(entry), deps.signal);
+    return isStored;
+  }
+
+  /** Undefined without groups. */
+  #listerOf(history: string, term: number): GroupLister | undefined {
+    const { archive, app } = this.#options;
+    if (this.#lister?.history !== history || this.#lister.term !== term)
+      this.#lister = app.otherGroups && new GroupLister(archive, app.otherGroups, history, term);
+    return this.#lister;
   }
 
   #isMemberStale(host: RaftHost, group: RaftGroup | undefined): boolean {
@@ -240,8 +293,9 @@ export class Archiver {
     const store = async (): Promise<number> => {
       const history = check.history ?? (await check.lookUpHistory());
       if (history === undefined) return 0;
-      const upload = new LogUpload({ ...this.#depsOf(group, stop), history }, this.#tail);
-      await upload.flush(undefined);
+      const deps = { ...this.#depsOf(group, stop), history };
+      const upload = new LogUpload(deps, this.#tail);
+      await this.#flushWithList(deps, upload);
       return Math.max(upload.listedEnd, upload.end ?? 0);
     };
     // The lag is reported, and the checks of the member and the leader name the cause.
@@ -284,7 +338,8 @@ export class Archiver {
     const deps = { ...this.#depsOf(group, stop), history };
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
     const replayStart = this.#replayStart;
-    const groups = app.otherGroups && upload && new GroupBackups(deps, app.otherGroups, upload, log);
+    const lister = this.#listerOf(history, group.log.lastTerm);
+    const groups = app.otherGroups && upload && lister && new GroupBackups(deps, app.otherGroups, lister, upload, log);
     const source = sourceOf(group, app, groups);
     const restartCheck = upload && new RestartCheck(deps, upload, replayStart);
     const mayNeedOtherCode: BackupSource['mayNeedOtherCode'] = (backup) =>

@@ -1,35 +1,26 @@
 /*
  * The continuous backup of the groups other than `main`, by the leader of `main`. They have no log in the archive.
  *
- * 1. A group is marked as soon as it is noticed, and saved one `logInterval` later, which covers its first writes. It
- *    is saved again on the schedule, and after a change of its voters.
- * 2. A group that fails is reported, keeps its backups, and stops no other.
+ * 1. A group is listed (`group-lister.ts`) before its first backup. That follows one `logInterval` after it is noticed,
+ *    which covers its first writes. It is saved again on the schedule, and after a change of its voters.
+ * 2. A group that fails or is lost is reported, keeps its backups, and stops no other.
  * 3. A backup is deleted only after a newer one was read back, or once the retention has passed since the group ended.
  *    As for `main`, the leader first looks for the parts of a clone (`foreign-check.ts`).
- * 4. The history is marked as listed only when it names every group, and the cluster's own restore is complete.
- * 5. Each object is bound to a new entry of `main` (`group-parts.ts`). So the logs of clones differ, even if `main` is
- *    idle, and a restore gives the groups of one cluster.
+ * 4. Each backup is bound to a new entry of `main`, which is stored first (`group-parts.ts`). So the logs of clones
+ *    differ, even if `main` is idle, and a restore gives the groups of one cluster.
  */
 import type { RaftClient } from '@lolraft/raft-client';
 import { groupsText, saveGroup } from '@lolraft/raft-client/internal';
 import { type GroupId, RaftError, systemClock } from '@lolraft/raft-core';
 import { backoff, errorMessage, Semaphore, waitAtMost } from '@lolraft/raft-core/internal';
 import { GroupCensus } from '../backup/group-census.js';
-import { verifyBackupBytes } from '../backup/restore-source.js';
 import type { Log } from '../log/log.js';
 import { throttled } from './backups.js';
 import { type ArchiveDeps, checkIntervalOf, pauseAfter, sleep } from './deps.js';
 import { tagOf } from './entry-id.js';
 import { type ForeignCheck, MAX_KNOWN_PARTS } from './foreign-check.js';
-import {
-  type ArchivedGroup,
-  type ArchivedGroups,
-  listedName,
-  listGroups,
-  markName,
-  newGroupBackup,
-  type Stamp,
-} from './group-parts.js';
+import type { GroupLister, GroupSource } from './group-lister.js';
+import { listGroupBackups, newGroupBackup, verifyGroupBackup } from './group-parts.js';
 import type { LogUpload } from './log-upload.js';
 import { lastSegments, listBackups } from './parts.js';
 import { retainedBackups, type ScheduledBackup } from './retention.js';
@@ -49,14 +40,7 @@ const MAX_RETRY = 300_000;
 const GRACE = 3_000;
 /** Milliseconds by which a backup may be late although no request has failed. */
 const BACKUP_DELAY = 3 * 3_600_000;
-
-/** What a node knows of the groups of its cluster. */
-export interface GroupSource {
-  /** Undefined while the node starts. */
-  client(): RaftClient | undefined;
-  /** All used names, each with a text that changes with the state or the voters of this node's replica. */
-  names(): Promise<ReadonlyMap<GroupId, string>>;
-}
+const LOST = ', because its nodes have left: restore its last backup under another name, and end it with deleteGroup';
 
 interface Job {
   /** See `GroupSource.names`. */
@@ -66,6 +50,7 @@ interface Job {
   /** Since when a backup is wanted ahead of the schedule, by `performance.now`. */
   changedAt: number | undefined;
   isStored: boolean;
+  hasEnded?: boolean;
   isSaving?: boolean;
   attempts: number;
   /** Since when the attempts have failed, by `performance.now`, and the last result of `causeOf`. */
@@ -84,6 +69,7 @@ function causeOf(error: unknown): string {
 export class GroupBackups {
   readonly #deps: ArchiveDeps;
   readonly #source: GroupSource;
+  readonly #lister: GroupLister;
   readonly #upload: LogUpload;
   readonly #log: Log;
   readonly #jobs = new Map<GroupId, Job>();
@@ -93,32 +79,40 @@ export class GroupBackups {
   readonly #retrying = new Semaphore(CONCURRENCY);
   readonly #firstRound = Promise.withResolvers<undefined>();
   readonly #startedAt = performance.now();
-  #archived: ArchivedGroups = { groups: new Map() };
+  /** Of each group, the newest first. */
+  #backups = new Map<GroupId, ScheduledBackup[]>();
   /** Of each group, the newest backup that was read back since its last pruning. */
   readonly #verified = new Map<GroupId, ScheduledBackup>();
   #nextPruningAt = 0;
   #pruningProblem: string | undefined;
   #nextAuditAt = 0;
   #nextListingAt = 0;
+  #nextSurveyAt = 0;
   #hasRun = false;
   #isRestored = false;
 
-  constructor(deps: ArchiveDeps, source: GroupSource, upload: LogUpload, log: Log) {
+  constructor(deps: ArchiveDeps, source: GroupSource, lister: GroupLister, upload: LogUpload, log: Log) {
     this.#deps = deps;
     this.#source = source;
+    this.#lister = lister;
     this.#upload = upload;
     this.#log = log;
   }
 
   /** Milliseconds since the oldest of the groups' newest backups. Undefined if no group has one. */
   get age(): number | undefined {
-    const dates = [...this.#jobs].flatMap(([id, { isStored }]) => (isStored && this.#of(id).backups[0]?.date) || []);
+    const dates = [...this.#jobs].flatMap(([id, { isStored }]) => (isStored && this.#of(id)[0]?.date) || []);
     return dates.length === 0 ? undefined : Math.max(0, Date.now() - dates.reduce((a, b) => Math.min(a, b)));
   }
 
   /** A history can be restored once it has a backup of `main`, so that one waits for the groups. */
   untilFirstRound(): Promise<unknown> {
     return waitAtMost(systemClock(), this.#firstRound.promise, FIRST_ROUND_TIMEOUT, this.#deps.signal);
+  }
+
+  /** Never rejects, because the log must not wait for a list that fails. `run` repeats it, and reports that. */
+  async listTerm(): Promise<void> {
+    await this.#list().catch((err: unknown) => this.#log.debug({ err }, 'the groups are not listed yet'));
   }
 
   /** Ends when the signal fires. */
@@ -147,12 +141,10 @@ export class GroupBackups {
 
   async #step(client: RaftClient): Promise<void> {
     const { signal } = this.#deps;
-    if (!this.#isRestored) {
-      const { state } = await (await GroupCensus.open(client, signal)).restoreProgress();
-      // A group that is being restored lacks members, and others do not exist yet.
-      if (state === 'pending') return;
-      this.#isRestored = true;
-    }
+    // Changes share a list.
+    if (performance.now() >= this.#nextListingAt) await this.#list();
+    if (!this.#lister.isSurveyed && performance.now() >= this.#nextSurveyAt) await this.#survey(client);
+    if (!this.#isRestored) return;
     if (performance.now() >= this.#nextAuditAt) await this.#audit();
     await this.#noticeChanges();
     const due = [...this.#jobs].filter(([id, job]) => this.#isDue(id, job));
@@ -163,22 +155,51 @@ export class GroupBackups {
       if (census !== undefined && (await this.#examine(census, id, job))) saving.push(this.#saveLater(client, id, job));
     };
     await Promise.all(due.map((each) => this.#attempt(this.#examining, ...each, () => examine(each))));
-    await this.#markListed(client);
-    if (!this.#hasRun) void Promise.all(saving).then(() => this.#firstRound.resolve(undefined));
+    if (this.#hasRun) return;
+    await this.#list();
+    void Promise.all(saving).then(() => this.#firstRound.resolve(undefined));
     this.#hasRun = true;
   }
 
-  #of(id: GroupId): ArchivedGroup {
-    const group = this.#archived.groups.get(id) ?? { backups: [] };
-    this.#archived.groups.set(id, group);
-    return group;
+  /** Each list gets a new entry, because clones can begin a term with equal ones. The first precedes its upload. */
+  async #list(): Promise<void> {
+    const { schedule, signal } = this.#deps;
+    const upload = this.#upload;
+    await this.#lister.store((isFirst) => {
+      this.#nextListingAt = performance.now() + schedule.logInterval;
+      return isFirst ? upload.ownLog.newEntry(signal) : upload.storeNewEntry();
+    }, signal);
+  }
+
+  /** Asks the nodes for the state of the cluster's own restore, and for names that a new leader has yet to copy. */
+  async #survey(client: RaftClient): Promise<void> {
+    const { schedule, signal } = this.#deps;
+    const census = await GroupCensus.open(client, signal);
+    const { state } = await census.restoreProgress();
+    // A group that is being restored lacks members, and others do not exist yet.
+    if (state === 'pending') return;
+    for (const id of await census.names()) this.#lister.addName(id);
+    this.#lister.isSurveyed = state === 'complete';
+    this.#isRestored = true;
+    this.#nextSurveyAt = performance.now() + schedule.logInterval;
+  }
+
+  #of(id: GroupId): ScheduledBackup[] {
+    return this.#backups.get(id) ?? [];
+  }
+
+  #forget({ name }: ScheduledBackup, id: GroupId): ScheduledBackup[] {
+    const others = this.#of(id).filter((each) => each.name !== name);
+    this.#backups.set(id, others);
+    return others;
   }
 
   /** A backup that has vanished is due again afterwards. */
   async #audit(): Promise<void> {
     const { archive, history, schedule, signal } = this.#deps;
     const startedAt = performance.now();
-    this.#archived = await listGroups(archive, history, signal);
+    this.#backups = await listGroupBackups(archive, history, signal);
+    await this.#lister.audit(signal);
     this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pauseAfter(startedAt));
   }
 
@@ -199,8 +220,8 @@ export class GroupBackups {
   async #prune(foreignCheck: ForeignCheck): Promise<void> {
     const { archive, history, signal } = this.#deps;
     const startedAt = performance.now();
-    const expired = [...this.#archived.groups].flatMap(([id, group]) =>
-      this.#expiredOf(id, group).map((backup) => [group, backup] as const),
+    const expired = [...this.#backups.keys()].flatMap((id) =>
+      this.#expiredOf(id).map((backup) => [id, backup] as const),
     );
     if (expired.length === 0) {
       this.#verified.clear();
@@ -210,31 +231,30 @@ export class GroupBackups {
     const segments = await lastSegments(archive, history, MAX_KNOWN_PARTS, signal);
     const mayPrune = await foreignCheck.check({ backups: await listBackups(archive, history, signal), segments });
     this.#nextPruningAt = performance.now() + pauseAfter(startedAt);
-    for (const [group, backup] of mayPrune ? expired : []) {
+    for (const [id, backup] of mayPrune ? expired : []) {
       await archive.delete(backup.name, signal);
-      group.backups = group.backups.filter((each) => each !== backup);
+      this.#forget(backup, id);
     }
   }
 
   /** The oldest first. */
-  #expiredOf(id: GroupId, { ended = Infinity, backups }: ArchivedGroup): ScheduledBackup[] {
+  #expiredOf(id: GroupId): ScheduledBackup[] {
     const { schedule } = this.#deps;
-    if (Date.now() - ended > schedule.retentionTime) return backups.toReversed();
+    const [backups, listed] = [this.#of(id), this.#lister.list?.groups.get(id)];
+    // Until this term has examined the group, its state may be from the list of a clone.
+    const hasEnded = listed?.state === 'ended' && this.#jobs.get(id)?.hasEnded === true;
+    if (hasEnded && Date.now() - listed.since > schedule.retentionTime) return backups.toReversed();
     const verified = this.#verified.get(id);
     if (verified === undefined || !backups.some(({ name }) => name === verified.name)) return [];
     const retained = retainedBackups(backups, verified, schedule, Date.now());
     return backups.filter((backup) => !retained.includes(backup)).reverse();
   }
 
-  /** Call it after the content of an object was read. So a restore to a date or an entry gets no later write. */
-  async #stamp(): Promise<Stamp> {
-    const entry = await this.#upload.storeNewEntry();
-    return { index: entry.index, tag: tagOf(entry), date: Date.now() };
-  }
-
   async #noticeChanges(): Promise<void> {
     const now = performance.now();
-    for (const [id, local] of await this.#source.names()) {
+    const names = await this.#source.names();
+    for (const id of new Set([...names.keys(), ...(this.#lister.list?.groups.keys() ?? [])])) {
+      const local = names.get(id) ?? '';
       const job = this.#jobs.get(id);
       const changedAt = this.#hasRun ? now : undefined;
       if (job === undefined) this.#jobs.set(id, { local, dueAt: now, changedAt, isStored: false, attempts: 0 });
@@ -243,39 +263,27 @@ export class GroupBackups {
   }
 
   #isDue(id: GroupId, job: Job): boolean {
-    if (this.#of(id).ended !== undefined) {
-      Object.assign(job, { isStored: false, failure: undefined });
-      return false;
-    }
     if (job.isSaving === true) return false;
     return job.dueAt === Infinity ? job.isStored && this.#isOld(id) : performance.now() >= job.dueAt;
   }
 
   /** A wrong clock may have dated the backup in the future. */
   #isOld(id: GroupId, delay = 0): boolean {
-    return Math.abs(Date.now() - (this.#of(id).backups[0]?.date ?? -Infinity)) >= this.#deps.schedule.every + delay;
+    return Math.abs(Date.now() - (this.#of(id)[0]?.date ?? -Infinity)) >= this.#deps.schedule.every + delay;
   }
 
-  /** Marks what has become of a group. @returns whether to save it now. */
+  /** Finds what has become of a group. @returns whether to save it now. */
   async #examine(census: GroupCensus, id: GroupId, job: Job): Promise<boolean> {
-    const { archive, history, schedule, signal } = this.#deps;
-    const group = this.#of(id);
-    const mark = async (type: 'created' | 'ended'): Promise<void> => {
-      const stamp = await this.#stamp();
-      await archive.put(markName(history, id, type, stamp), [Buffer.from('\n')], signal);
-      group[type] = stamp.date;
-    };
-    const fate = await census.fateOf(id);
+    const { schedule } = this.#deps;
+    const fate = job.local === 'deleted' ? 'ended' : await census.fateOf(id);
     job.isStored = fate === 'stored';
-    if (fate === 'stored' && group.created === undefined) await mark('created');
-    // A lost group comes back with a restore, from its last backup.
-    if (fate === 'ended' || (fate === 'lost' && group.backups.length === 0)) await mark('ended');
+    job.hasEnded = this.#lister.note(id, fate) === 'ended';
     const wantedAt = (job.changedAt ?? Infinity) + schedule.logInterval;
     const isWanted = job.changedAt === undefined ? this.#isOld(id) : performance.now() >= wantedAt;
     if (job.isStored && isWanted) return true;
-    job.failure = undefined;
+    job.failure = fate === 'lost' && !job.hasEnded ? { since: -Infinity, cause: LOST } : undefined;
     // The name is reserved before the group is stored.
-    if (fate === 'unused') this.#retryLater(job, checkIntervalOf(schedule));
+    if (!job.isStored && !job.hasEnded) this.#retryLater(job, checkIntervalOf(schedule));
     else job.dueAt = job.isStored ? wantedAt : Infinity;
     return false;
   }
@@ -283,44 +291,33 @@ export class GroupBackups {
   async #save(client: RaftClient, id: GroupId, job: Job): Promise<void> {
     const { archive, history, schedule, signal } = this.#deps;
     const { local } = job;
+    if (this.#lister.list?.groups.get(id)?.state !== 'stored') await this.#list();
     const parts = saveGroup(client.group(id), { timeout: SNAPSHOT_TIMEOUT, signal });
     try {
       const first = await parts.next();
-      const backup = newGroupBackup(history, id, await this.#stamp(), schedule.every);
+      // It follows the snapshot, so a restore to a date or an entry gets no later write.
+      const entry = await this.#upload.storeNewEntry();
+      const stamp = { index: entry.index, tag: tagOf(entry), date: Date.now() };
+      const backup = newGroupBackup(history, id, stamp, schedule.every);
       async function* bytes(): AsyncGenerator<Uint8Array, void> {
         for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
       }
       await archive.put(backup.name, throttled(bytes(), signal), signal);
-      // An audit may have listed it meanwhile.
-      const others = (): ScheduledBackup[] => this.#of(id).backups.filter(({ name }) => name !== backup.name);
-      await verifyBackupBytes(throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
-        this.#of(id).backups = others();
+      await verifyGroupBackup(id, throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
+        this.#forget(backup, id);
         // An audit lists it again, so its age must not end the attempts.
         job.changedAt ??= -Infinity;
         if (isDamage(error) && schedule.prune) await archive.delete(backup.name, signal);
         throw error;
       });
-      this.#of(id).backups = [backup, ...others()];
+      // An audit may have listed it meanwhile.
+      this.#forget(backup, id).unshift(backup);
       this.#verified.set(id, backup);
       Object.assign(job, { attempts: 0, failure: undefined });
       if (job.local === local) Object.assign(job, { dueAt: Infinity, changedAt: undefined });
     } finally {
       await parts.return();
     }
-  }
-
-  async #markListed(client: RaftClient): Promise<void> {
-    const { archive, history, schedule, signal } = this.#deps;
-    if (this.#archived.listed !== undefined || performance.now() < this.#nextListingAt) return;
-    if ([...this.#jobs].some(([id, job]) => job.failure !== undefined && this.#of(id).created === undefined)) return;
-    this.#nextListingAt = performance.now() + schedule.logInterval;
-    const census = await GroupCensus.open(client, signal);
-    if ((await census.restoreProgress()).state !== 'complete') return;
-    // A new node may lead before it has copied the names.
-    if ((await census.names()).some((id) => !this.#jobs.has(id))) return;
-    const stamp = await this.#stamp();
-    await archive.put(listedName(history, stamp), [Buffer.from('\n')], signal);
-    this.#archived.listed = stamp.date;
   }
 
   /** Never rejects. */

@@ -1,82 +1,134 @@
 /*
- * The objects of the groups other than `main`. Older builds never list this folder.
+ * The objects of the groups other than `main`. Older builds never list these folders.
  *
- *   groups/HISTORY/DATE-INDEX-TAG-listed         from this date on, the history names every group
- *   groups/HISTORY/NAME/DATE-INDEX-TAG-created   the group has existed since this date at the latest
- *   groups/HISTORY/NAME/DATE-INDEX-TAG-EVERY     a backup, as `snapshot save --group` writes it, and its schedule
- *   groups/HISTORY/NAME/DATE-INDEX-TAG-ended     the group was deleted or removed by this date
+ *   all-groups/HISTORY/DATE-INDEX-TAG-TERM     a list of all used names and their states, as JSON in gzip
+ *   groups/HISTORY/NAME/DATE-INDEX-TAG-EVERY   a backup, as `snapshot save --group` writes it, and its schedule
  *
- * INDEX and TAG name an entry of `main`. It was committed after the object's content was read, and stored before the
- * object. So the object belongs to exactly the logs that have this entry, also if clones write to one history.
- * INDEX also orders the backups of a group, because a clock may be wrong.
+ * The lists have a folder of their own, so that the loss of either folder shows in the other.
+ * INDEX and TAG name an entry of `main`, and TERM is its term. The object belongs to exactly the logs that have this
+ * entry, also if clones write to one history. INDEX also orders the objects, because a clock may be wrong.
  * In NAME, each character other than a digit or a letter in lower case is `-` and its code in hexadecimal.
  */
-import { type Archive, type GroupId, groupId } from '@lolraft/raft-core';
+import { buffer } from 'node:stream/consumers';
+import { promisify } from 'node:util';
+import { gunzip, gzip } from 'node:zlib';
+import { type Archive, CorruptionError, type GroupId, groupId } from '@lolraft/raft-core';
+import { parseStoredGroupName } from '@lolraft/raft-core/internal';
+import { verifyBackupBytes } from '../backup/restore-source.js';
 import type { EntryName } from './entry-id.js';
+import type { Backup } from './parts.js';
 import type { ScheduledBackup } from './retention.js';
+import { isDamage } from './segment.js';
 
-const PART = /^(?:([^/]+)\/)?(\d{1,16})-(\d{1,16})-([0-9a-f]{8})-(listed|created|ended|\d{1,16})$/;
+const PART = /^(?:([^/]+)\/)?(\d{1,16})-(\d{1,16})-([0-9a-f]{8})-(\d{1,16})$/;
 const ESCAPED_GROUP = /^(?:[a-z0-9]|-(?:2d|5f|4[1-9a-f]|5[0-9a])){1,63}$/;
+const LIST_FORMAT = 1;
+/** Bytes of a list's JSON. That is enough for two million names. */
+const MAX_LIST_BYTES = 256 * 1024 * 1024;
 
 /** When an object was written, by the clock and by the log of `main`. */
 export interface Stamp extends EntryName {
   readonly date: number;
 }
 
-export interface ArchivedGroup {
-  created?: number;
-  ended?: number;
-  /** The newest first. */
-  backups: ScheduledBackup[];
+export interface GroupBackup extends ScheduledBackup, Stamp {}
+
+export interface ListPart extends Stamp {
+  readonly name: string;
+  readonly term: number;
 }
 
-export interface ArchivedGroups {
-  listed?: number;
-  readonly groups: Map<GroupId, ArchivedGroup>;
-}
+/** `stored`: it needs a backup, also if it is lost. `ended`: it was deleted or removed. `unused`: it never began. */
+export type ListedState = 'stored' | 'ended' | 'unused';
 
-function folderOf(history: string, group: GroupId): string {
-  return `groups/${history}/${group.replace(/[^a-z0-9]/g, (char) => `-${char.charCodeAt(0).toString(16)}`)}/`;
+export interface GroupList {
+  /** Whether it has all names of its cluster, and the cluster's own restore was complete. */
+  readonly isComplete: boolean;
+  /** `since` is the date of the first list with that state. */
+  readonly groups: ReadonlyMap<GroupId, { readonly state: ListedState; readonly since: number }>;
 }
 
 const stampText = ({ date, index, tag }: Stamp): string => `${date}-${index}-${tag}`;
+const newestFirst = (a: Stamp, b: Stamp): number => b.index - a.index || b.date - a.date;
 
-export const listedName = (history: string, stamp: Stamp): string => `groups/${history}/${stampText(stamp)}-listed`;
-
-export function markName(history: string, group: GroupId, mark: 'created' | 'ended', stamp: Stamp): string {
-  return `${folderOf(history, group)}${stampText(stamp)}-${mark}`;
+export function newGroupBackup(history: string, group: GroupId, stamp: Stamp, every: number): GroupBackup {
+  const escaped = group.replace(/[^a-z0-9]/g, (char) => `-${char.charCodeAt(0).toString(16)}`);
+  const name = `groups/${history}/${escaped}/${stampText(stamp)}-${every}`;
+  return { ...stamp, name, history, every, size: 0, version: '' };
 }
 
-export function newGroupBackup(history: string, group: GroupId, stamp: Stamp, every: number): ScheduledBackup {
-  const name = `${folderOf(history, group)}${stampText(stamp)}-${every}`;
-  return { name, history, index: stamp.index, date: stamp.date, every, size: 0, version: '' };
+/** Ignores other names. */
+async function* partsIn(archive: Archive, folder: string, signal: AbortSignal | undefined) {
+  for await (const name of archive.list(folder, signal)) {
+    const [, escaped, date, index, tag = '', last] = PART.exec(name.slice(folder.length)) ?? [];
+    const stamp = { date: Number(date), index: Number(index), tag };
+    if (last !== undefined) yield { name, escaped, stamp, last: Number(last) };
+  }
 }
 
-/**
- * Ignores other names. Of the marks that two leaders have written, the earlier one counts.
- * @param hasEntry see `RestorePoint`. An object whose entry is not restored gets the date `Infinity`.
- */
-export async function listGroups(
+/** Of each group, the newest first. */
+export async function listGroupBackups(
   archive: Archive,
   history: string,
   signal?: AbortSignal,
-  hasEntry?: (entry: EntryName) => Promise<boolean>,
-): Promise<ArchivedGroups> {
-  const folder = `groups/${history}/`;
-  const all: ArchivedGroups = { groups: new Map() };
-  for await (const name of archive.list(folder, signal)) {
-    const [, escaped, stored, index, tag = '', last] = PART.exec(name.slice(folder.length)) ?? [];
-    if (last === undefined) continue;
-    const stamp = { date: Number(stored), index: Number(index), tag };
-    const date = (await hasEntry?.(stamp)) === false ? Infinity : stamp.date;
-    if (escaped === undefined && last === 'listed') all.listed = Math.min(all.listed ?? Infinity, date);
-    if (escaped === undefined || last === 'listed' || !ESCAPED_GROUP.test(escaped)) continue;
+): Promise<Map<GroupId, GroupBackup[]>> {
+  const groups = new Map<GroupId, GroupBackup[]>();
+  for await (const { escaped = '', stamp, last } of partsIn(archive, `groups/${history}/`, signal)) {
+    if (!ESCAPED_GROUP.test(escaped)) continue;
     const id = groupId(escaped.replace(/-(..)/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))));
-    const group = all.groups.get(id) ?? { backups: [] };
-    all.groups.set(id, group);
-    if (last === 'created' || last === 'ended') group[last] = Math.min(group[last] ?? Infinity, date);
-    else group.backups.push({ ...newGroupBackup(history, id, stamp, Number(last)), date });
+    const backups = groups.get(id) ?? [];
+    backups.push(newGroupBackup(history, id, stamp, last));
+    groups.set(id, backups);
   }
-  for (const { backups } of all.groups.values()) backups.sort((a, b) => b.index - a.index);
-  return all;
+  for (const backups of groups.values()) backups.sort(newestFirst);
+  return groups;
+}
+
+/** Reads a backup completely. @throws {CorruptionError} also if it is that of another group. */
+export async function verifyGroupBackup(id: GroupId, bytes: AsyncIterable<Uint8Array>): Promise<void> {
+  const { group } = parseStoredGroupName((await verifyBackupBytes(bytes)).group);
+  if (group !== id) throw new CorruptionError(`it is a backup of group ${group}`);
+}
+
+/** The newest first. */
+export async function findLists(archive: Archive, history: string, signal?: AbortSignal): Promise<ListPart[]> {
+  const lists: ListPart[] = [];
+  for await (const { name, stamp, last } of partsIn(archive, `all-groups/${history}/`, signal))
+    lists.push({ ...stamp, name, term: last });
+  return lists.sort(newestFirst);
+}
+
+export function newListPart(history: string, stamp: Stamp, term: number): ListPart {
+  return { ...stamp, term, name: `all-groups/${history}/${stampText(stamp)}-${term}` };
+}
+
+export async function putList(archive: Archive, part: ListPart, list: GroupList, signal?: AbortSignal): Promise<void> {
+  const stored = { format: LIST_FORMAT, stamp: stampText(part), isComplete: list.isComplete, groups: [...list.groups] };
+  await archive.put(part.name, [await promisify(gzip)(JSON.stringify(stored))], signal);
+}
+
+/** Undefined if it is damaged or gone, has the contents of another list, or a later format. */
+export async function readList(archive: Archive, part: ListPart, signal?: AbortSignal): Promise<GroupList | undefined> {
+  let bytes: Buffer | undefined;
+  try {
+    bytes = await buffer(archive.get(part.name, signal));
+    const json = await promisify(gunzip)(bytes, { maxOutputLength: MAX_LIST_BYTES });
+    const { format, stamp, isComplete, groups } = JSON.parse(json.toString()) as GroupList & Record<string, unknown>;
+    return format === LIST_FORMAT && stamp === stampText(part) ? { isComplete, groups: new Map(groups) } : undefined;
+  } catch (error) {
+    if (bytes === undefined && !isDamage(error)) throw error;
+    return undefined;
+  }
+}
+
+export function isSameList(a: GroupList | undefined, b: GroupList | undefined): boolean {
+  if (a === undefined || a.isComplete !== b?.isComplete || a.groups.size !== b.groups.size) return false;
+  return a.groups.entries().every(([id, { state }]) => b.groups.get(id)?.state === state);
+}
+
+/** @param oldest the oldest backup of `main` that stays. A restore of it needs the last list before it. */
+export async function pruneLists(archive: Archive, oldest: Backup, signal: AbortSignal): Promise<void> {
+  const lists = await findLists(archive, oldest.history, signal);
+  const needed = lists.findIndex(({ index, date }) => index <= oldest.index && date <= oldest.date);
+  for (const { name } of needed < 0 ? [] : lists.slice(needed + 1)) await archive.delete(name, signal);
 }

@@ -51,7 +51,7 @@ function uploadLog(
   deps: ArchiveDeps,
   upload: LogUpload,
   foreignCheck: ForeignCheck,
-  { barrier, onDivergence }: LeaderOptions,
+  { barrier, onDivergence, groups }: LeaderOptions,
 ): Promise<void> {
   const { report, schedule, signal } = deps;
   let dueAt = 0;
@@ -59,7 +59,10 @@ function uploadLog(
     const startedAt = performance.now();
     if (startedAt < dueAt && !upload.isBehind) return Math.min(POLL_INTERVAL, dueAt - startedAt);
     dueAt = 0;
-    if (upload.end === undefined && !(await upload.open(barrier, foreignCheck)) && !signal.aborted) onDivergence();
+    if (upload.end === undefined) {
+      if (await upload.open(barrier, foreignCheck)) await groups?.listTerm();
+      else if (!signal.aborted) onDivergence();
+    }
     await upload.upload();
     if (!signal.aborted) report.completeAt = startedAt;
     dueAt = startedAt + schedule.logInterval;

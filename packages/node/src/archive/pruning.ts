@@ -1,5 +1,6 @@
 import { invariant } from '@lolraft/raft-core/internal';
 import type { ArchiveDeps } from './deps.js';
+import { pruneLists } from './group-parts.js';
 import { deleteAll, type MergeOptions, mergeSegments } from './merge.js';
 import { abortOldUploads } from './old-uploads.js';
 import { type Backup, lastSegments, listBackups, listSegments, type Parts, type Segment, SHARDS } from './parts.js';
@@ -79,8 +80,10 @@ export class Pruning {
     for (const backup of backups.toReversed())
       if (!kept.has(markKey(backup))) await archive.delete(backup.name, signal);
     for (const [key, { name }] of marks) if (!kept.has(key)) await archive.delete(name, signal);
+    const oldest = retained.at(-1) as Backup;
     if (verified.version === SHARDS) await prunePositions(archive, verified, retained, signal);
-    this.#oldest = (retained.at(-1) as Backup).index;
+    else await pruneLists(archive, oldest, signal);
+    this.#oldest = oldest.index;
     return true;
   }
 }

@@ -14,11 +14,15 @@ interface Report extends RestoreReport {
   readonly store: string;
   readonly state: string;
   readonly isDeleted?: boolean | undefined;
+  readonly attempt?: string | undefined;
   readonly reservedBy: readonly string[];
 }
 
-/** `ended`: it was deleted or removed. `lost`: the disks that had it have left. `unused`: it was never created. */
-export type GroupFate = 'stored' | 'ended' | 'lost' | 'unused';
+/**
+ * `ended`: it was deleted or removed. `lost`: the disks that had it have left. `beginning`: a node is trying to create
+ * it. `unused`: it was never created.
+ */
+export type GroupFate = 'stored' | 'ended' | 'lost' | 'beginning' | 'unused';
 
 /** The name in a reservation, which is `NAME.STORE`, with `=` before each letter that is in upper case. */
 function nameIn(reservation: string): GroupId {
@@ -70,7 +74,7 @@ export class GroupCensus {
   /** @throws {RaftError} also if only a node that does not respond may have the group. */
   async fateOf(id: GroupId): Promise<GroupFate> {
     const fate = await this.#fateNow(id);
-    if (fate === 'stored' || fate === 'unused') return fate;
+    if (fate !== 'ended' && fate !== 'lost') return fate;
     // The group may have moved between two reports, or to a node that has just joined.
     await this.#findNodes();
     return await this.#fateNow(id);
@@ -86,7 +90,8 @@ export class GroupCensus {
       throw new UnavailableError(`only ${node} may have it, which gives no report`, 'not_applied', cause);
     if (has('removed')) return 'ended';
     const stores = new Set(reports.map(({ store }) => store));
-    return reports.some(({ reservedBy }) => reservedBy.some((store) => !stores.has(store))) ? 'lost' : 'unused';
+    if (reports.some(({ reservedBy }) => reservedBy.some((store) => !stores.has(store)))) return 'lost';
+    return reports.some(({ attempt }) => attempt !== undefined) ? 'beginning' : 'unused';
   }
 
   /** @throws {RaftError} */

@@ -47,7 +47,14 @@ export async function* saveGroups(client: RaftClient, options: SaveGroupsOptions
         throw nameGroup(error, `group ${group}`, 'Start or remove that node');
       });
       if (fate === 'stored') yield { type: 'saved', group, bytes: read(group) };
-      else if (fate !== 'unused') yield { type: 'ended', group };
+      else if (fate === 'ended') yield { type: 'ended', group };
+      else if (fate === 'lost') {
+        options.warn(
+          `the nodes of group ${group} have left, so a restore of this backup will report it as missing. Restore ` +
+            'its last backup under another name, and end it with deleteGroup',
+        );
+        yield { type: 'missing', group };
+      }
     }
   }
   const isPlain = names.length === 0 && listsAll;

@@ -11,7 +11,7 @@ import type {
 import type { AppOverview, StatusSource } from '@lolraft/raft-client/internal';
 import type { LastMigration, ResourceHeader } from '@lolraft/raft-core/internal';
 import type { MetricSource } from '@lolraft/raft-metrics';
-import type { GroupSource } from '../archive/group-backups.js';
+import type { GroupSource } from '../archive/group-lister.js';
 import type { Barrier } from '../health/catch-up.js';
 import type { Check } from '../health/check.js';
 import type { Placement } from '../health/placement.js';

@@ -205,10 +205,13 @@ export async function runNode(options: RunOptions): Promise<RunningNode> {
     const closeArchive = opened?.[Symbol.dispose];
     const stop = async (): Promise<void> => {
       await archiver?.close();
-      closeArchive?.();
       await detach();
     };
-    return running(host, group, stop, options);
+    const afterShutdown = async (): Promise<void> => {
+      await archiver?.listLastTerm();
+      closeArchive?.();
+    };
+    return running(host, group, { detach: stop, afterShutdown }, options);
   } catch (error) {
     await Promise.all(
       [listener, monitoring, security, ...(host ? [host] : [storage, snapshots])].map(async (each) => each?.close()),
@@ -313,7 +316,12 @@ async function placedRestore(
   return {};
 }
 
-function running(host: RaftHost, group: string, detach: () => MaybePromise<void>, options: RunOptions): RunningNode {
+function running(
+  host: RaftHost,
+  group: string,
+  { detach, afterShutdown }: Record<'detach' | 'afterShutdown', () => MaybePromise<void>>,
+  options: RunOptions,
+): RunningNode {
   const { cluster, monitoring, clients, credential, log } = options;
   const search = new AbortController();
   if (cluster.join !== undefined)
@@ -331,7 +339,7 @@ function running(host: RaftHost, group: string, detach: () => MaybePromise<void>
       await detach();
     } finally {
       // Unlike `close`, this stores a state that only this node has.
-      await host.shutdown().finally(() => Promise.all([monitoring.close(), options.security.close()]));
+      await host.shutdown().finally(() => Promise.all([afterShutdown(), monitoring.close(), options.security.close()]));
     }
   };
   let closing: Promise<void> | undefined;

@@ -26,11 +26,13 @@ import { printable } from '@lolraft/raft-core/internal';
 import { dateText } from '../../app-entries.js';
 import type { Call } from '../../command.js';
 import {
+  backupsByGroup,
   type GroupBackupList,
-  groupBackupLines,
-  lacksBackup,
-  listGroupBackups,
-  verifyGroupBackups,
+  groupLines,
+  type GroupsVerdict,
+  judgeGroups,
+  lacksGroups,
+  verifyGroupObjects,
 } from './archive-groups.js';
 
 /** Milliseconds for which the log may end before a new backup, because it is uploaded at intervals. */
@@ -43,7 +45,8 @@ type ArchiveCall = Call<{ readonly cluster?: string }>;
 interface Listing extends History {
   readonly segments: readonly Segment[];
   readonly groups: readonly GroupBackupList[];
-  /** Only a verification finds it. */
+  /** Only a verification finds these. */
+  readonly verdict?: GroupsVerdict | undefined;
   readonly fork?: Fork | undefined;
 }
 
@@ -74,19 +77,22 @@ export async function archiveVerify(call: ArchiveCall, location: string): Promis
     if (damagedIn(current) === damagedIn(listings)) break;
     listings = current.map((each) => upToFormerEnd(each, listings));
   }
-  listings = listings.map((listing) => ({ ...listing, fork: forks.get(listing.id) }));
-  for (const { id } of listings)
-    problems.set(id, (await verifyGroupBackups(terminal, opened.archive, id)).join('; ') || undefined);
+  for (const [i, listing] of listings.entries()) {
+    const { id } = listing;
+    problems.set(id, (await verifyGroupObjects(terminal, opened.archive, id)).join('; ') || undefined);
+    listings[i] = { ...listing, fork: forks.get(id), verdict: await judgeGroups(terminal, opened.archive, id) };
+  }
   if (show(call, listings, problems)) return EXIT.ok;
   if (!call.json) terminal.note(`raftctl: ${opened.archive.location} has ${faultOf(listings)}`);
   return EXIT.failed;
 }
 
-const hasOverdueGroups = ({ groups }: Listing): boolean => groups.some(({ isOverdue }) => isOverdue);
+/** A history that another continues is not the one that a restore takes. */
+const isIncomplete = ({ isEnd, verdict }: Listing): boolean => isEnd && lacksGroups(verdict);
 
 function faultOf(listings: readonly Listing[]): string {
   if (listings.some(({ fork }) => fork !== undefined)) return 'different logs in one history';
-  return listings.some(hasOverdueGroups) ? 'groups without a backup' : 'damage or a gap';
+  return listings.some(isIncomplete) ? 'no complete backup of its groups' : 'damage or a gap';
 }
 
 /** Leaves out newer segments, or the verification would never catch up with a busy leader. */
@@ -102,7 +108,7 @@ async function list(archive: Archive, cluster: string | undefined): Promise<List
     listings.push({
       ...history,
       segments: await segmentsAfter(archive, history.id, 0),
-      groups: await listGroupBackups(archive, history.id),
+      groups: await backupsByGroup(archive, history.id),
     });
   return listings;
 }
@@ -131,13 +137,13 @@ async function read({ terminal }: Call, archive: Archive, listing: Listing, prob
   return tree;
 }
 
-/** Prints what can be restored. Returns whether there is no damage, no gap, no fork and no overdue group. */
+/** Prints what can be restored. Returns whether there is no damage, no gap, no fork and no lack of groups. */
 function show(call: Call, listings: readonly Listing[], problems?: Problems): boolean {
   const clusters = listings.map((listing) => summaryOf(listing, problems));
   const ok =
     clusters.every(({ damaged = [], gaps, fork }) => damaged.length + gaps.length === 0 && fork === undefined) &&
-    !listings.some(hasOverdueGroups);
-  const isComplete = ok && !listings.some(({ groups }) => groups.some(lacksBackup));
+    !listings.some(isIncomplete);
+  const isComplete = ok && !listings.some(({ verdict }) => lacksGroups(verdict));
   call.show(
     () => [
       clusters.map((each, i) => `${headingOf(listings[i] as Listing)}\n${summaryText(each)}`).join('\n\n'),
@@ -150,7 +156,7 @@ function show(call: Call, listings: readonly Listing[], problems?: Problems): bo
 }
 
 function summaryOf(
-  { id, record, isEnd, backups, segments, groups, end, fork }: Listing,
+  { id, record, isEnd, backups, segments, groups, verdict, end, fork }: Listing,
   problems: Problems | undefined,
 ) {
   const isIntact = ({ name }: Backup | Segment): boolean => problems?.get(name) === undefined;
@@ -189,6 +195,7 @@ function summaryOf(
       }))
       .reverse(),
     groups: groups.length === 0 ? undefined : groups,
+    restoredGroups: verdict,
     damaged: problems && [...backups, ...segments, { name: id }].flatMap(({ name }) => problems.get(name) ?? []),
   };
 }
@@ -210,6 +217,7 @@ function summaryText({
   fork,
   backups,
   groups = [],
+  restoredGroups,
   damaged = [],
 }: ReturnType<typeof summaryOf>): string {
   const backupRows = backups.map(({ date, index, bytes }) => (shards ? [date] : [date, `${index}`, `${bytes ?? '-'}`]));
@@ -217,7 +225,7 @@ function summaryText({
     ...periods.map(({ from, to }) => `can restore entry ${from.index} of ${from.date} to ${to.index} of ${to.date}`),
     ...gaps.map(({ from, to }) => `gap: the entries ${from} to ${to} cannot be restored`),
     ...(fork === undefined ? [] : [`fork: ${fork.text}`]),
-    ...groupBackupLines(groups),
+    ...groupLines(groups, restoredGroups),
     ...damaged.map(printable),
     backups.length === 0
       ? 'no backup is intact'

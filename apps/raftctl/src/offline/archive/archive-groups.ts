@@ -1,68 +1,94 @@
 // What `archive ls` and `archive verify` show of the groups other than `main`.
 import type { Terminal } from '@lolraft/cli';
-import { isDamage, listArchivedGroups, verifyBackupBytes } from '@lolraft/node/internal';
+import {
+  findClusterPoint,
+  findLists,
+  isDamage,
+  listGroupBackups,
+  readList,
+  verifyGroupBackup,
+} from '@lolraft/node/internal';
 import { compareNames, groupsText } from '@lolraft/raft-client/internal';
-import type { Archive } from '@lolraft/raft-core';
+import { type Archive, CorruptionError, InvalidArgumentError } from '@lolraft/raft-core';
 import { dateText } from '../../app-entries.js';
-
-/** Milliseconds for which a new group may lack its first backup. */
-const FIRST_BACKUP_GRACE = 10_000;
 
 export interface GroupBackupList {
   readonly group: string;
-  readonly created: string | undefined;
-  readonly ended: string | undefined;
-  /** Whether it has no backup, and is not just seconds old. */
-  readonly isOverdue: boolean;
   /** The oldest first. */
   readonly backups: readonly { readonly name: string; readonly date: string }[];
 }
 
-export function lacksBackup(group: { readonly ended: unknown; readonly backups: readonly unknown[] }): boolean {
-  return group.ended === undefined && group.backups.length === 0;
+/** What a restore of the latest point gives. */
+export interface GroupsVerdict {
+  readonly saved: readonly string[];
+  /** The date of the oldest backup that it takes. */
+  readonly oldest: string | undefined;
+  readonly missing: readonly string[];
+  readonly doubt: string | undefined;
 }
 
-export async function listGroupBackups(archive: Archive, history: string): Promise<GroupBackupList[]> {
-  const shown = (date: number | undefined): string | undefined => (date === undefined ? undefined : dateText(date));
-  return [...(await listArchivedGroups(archive, history)).groups]
+export async function backupsByGroup(archive: Archive, history: string): Promise<GroupBackupList[]> {
+  return [...(await listGroupBackups(archive, history))]
     .sort(([a], [b]) => compareNames(a, b))
-    .map(([group, { created, ended, backups }]) => ({
+    .map(([group, all]) => ({
       group,
-      created: shown(created),
-      ended: shown(ended),
-      isOverdue: lacksBackup({ ended, backups }) && Math.abs(Date.now() - (created ?? 0)) > FIRST_BACKUP_GRACE,
-      backups: backups.map(({ name, date }) => ({ name, date: dateText(date) })).reverse(),
+      backups: all.map(({ name, date }) => ({ name, date: dateText(date) })).reverse(),
     }));
 }
 
-/** Reads all backups of the groups. @returns what is damaged. */
-export async function verifyGroupBackups(terminal: Terminal, archive: Archive, history: string): Promise<string[]> {
+/** Reads all lists and backups of the groups. @returns what is damaged. */
+export async function verifyGroupObjects(terminal: Terminal, archive: Archive, history: string): Promise<string[]> {
   const damaged = new Map<string, string>();
-  for (const [group, { backups }] of (await listArchivedGroups(archive, history)).groups)
+  for (const part of await findLists(archive, history))
+    if ((await readList(archive, part)) === undefined) damaged.set(part.name, `${part.name} is damaged`);
+  for (const [group, backups] of await listGroupBackups(archive, history))
     for (const { name } of backups) {
       terminal.progress(`verifying the backups of group ${group}`);
-      await verifyBackupBytes(archive.get(name)).catch((error: unknown) => {
+      await verifyGroupBackup(group, archive.get(name)).catch((error: unknown) => {
         if (!isDamage(error)) throw error;
         damaged.set(name, `${name} is damaged: ${error.message}`);
       });
     }
   terminal.progress(undefined);
-  // A backup that the leader has pruned meanwhile is no damage.
-  const { groups } = await listArchivedGroups(archive, history);
-  return [...groups.values()].flatMap(({ backups }) => backups.flatMap(({ name }) => damaged.get(name) ?? []));
+  // An object that the leader has pruned meanwhile is no damage.
+  const parts = [await findLists(archive, history), ...(await listGroupBackups(archive, history)).values()];
+  return parts.flat().flatMap(({ name }) => damaged.get(name) ?? []);
 }
 
-/** What a restore gives of the groups, and what it lacks. */
-export function groupBackupLines(groups: readonly GroupBackupList[]): string[] {
-  const saved = groups.filter(({ ended, backups }) => ended === undefined && backups.length > 0);
-  const [oldest] = saved.flatMap(({ backups }) => backups.at(-1)?.date ?? []).sort();
-  const overdue = groups.filter(({ isOverdue }) => isOverdue);
-  const recent = groups.filter((each) => lacksBackup(each) && !each.isOverdue);
-  const line = (list: readonly GroupBackupList[], text: (names: string) => string): string[] =>
-    list.length === 0 ? [] : [text(groupsText(list.map(({ group }) => group)))];
+/** Asks the code of the restore. Undefined if the history has no object of groups. */
+export async function judgeGroups(
+  terminal: Terminal,
+  archive: Archive,
+  history: string,
+): Promise<GroupsVerdict | undefined> {
+  if ((await findLists(archive, history)).length + (await listGroupBackups(archive, history)).size === 0)
+    return undefined;
+  try {
+    const search = { onProgress: (text: string) => terminal.progress(text), warn: () => undefined };
+    const { groups } = await findClusterPoint(archive, { cluster: history }, search);
+    if (groups === undefined) return undefined;
+    const [oldest] = [...groups.saved.values()].map(({ date }) => dateText(date)).sort();
+    return { saved: [...groups.saved.keys()], oldest, missing: groups.missing, doubt: groups.doubt };
+  } catch (error) {
+    if (!(error instanceof CorruptionError || error instanceof InvalidArgumentError)) throw error;
+    return { saved: [], oldest: undefined, missing: [], doubt: 'the latest point of main cannot be restored as it is' };
+  } finally {
+    terminal.progress(undefined);
+  }
+}
+
+export function lacksGroups(verdict: GroupsVerdict | undefined): boolean {
+  return verdict !== undefined && (verdict.missing.length > 0 || verdict.doubt !== undefined);
+}
+
+export function groupLines(groups: readonly GroupBackupList[], verdict: GroupsVerdict | undefined): string[] {
+  const { saved = [], oldest, missing = [], doubt } = verdict ?? {};
+  const listed = verdict === undefined ? groups.map(({ group }) => group) : [];
   return [
-    ...line(saved, (names) => `also restores ${names}, saved at ${oldest} or later. --json lists the backups`),
-    ...line(overdue, (names) => `there is no backup of ${names}: "raftctl status" names the cause`),
-    ...line(recent, (names) => `there is no backup yet of ${names}, new since seconds ago`),
-  ];
+    listed.length > 0 && `has backups of ${groupsText(listed)}. "raftctl archive verify" says what a restore gives`,
+    saved.length > 0 && `also restores ${groupsText(saved)}, saved at ${oldest} or later. --json lists the backups`,
+    missing.length > 0 &&
+      `there is no backup of ${groupsText(missing)}. A new group gets one within seconds; else see "raftctl status"`,
+    doubt !== undefined && `a restore may lack groups, because ${doubt}`,
+  ].filter((line) => line !== false);
 }

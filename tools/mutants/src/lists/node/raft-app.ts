@@ -6,6 +6,7 @@ const cli = mutantsOf('packages/cli/src');
 const APART = 'a replay never touches the state that a node serves';
 const ONCE = 'a cluster never gets two groups of one name';
 const SECOND = 'a second restore repeats no index';
+const PROVEN = 'a restore of groups is complete only if the archive proves it';
 
 /** Faults in running and restoring a `RaftApp`. */
 export const RAFT_APP: readonly Mutant[] = [
@@ -17,6 +18,8 @@ export const RAFT_APP: readonly Mutant[] = [
     'openInstance(options.app, DEFAULT_GROUP, folder)',
     'openInstance(options.app, DEFAULT_GROUP, folders.state)',
   ),
+  node('a-list-of-groups-never-expires', PROVEN, 'archive/group-restore', 'last.term < point.term', 'last.term < 0'),
+  node('a-group-takes-the-backup-of-another', PROVEN, 'archive/group-parts', 'group !== id', 'group !== id && !id'),
   cli('a-replay-uses-the-data-directory', APART, 'backup/replay-app', '{ ...settings, dataDir: folder }', 'settings'),
   lolraft(
     'own-transport-starts-without-the-access-file',
