@@ -34,7 +34,7 @@ export function archiveCommand(calls: Calls): Command {
       subcommand('verify', 'read every backup and the log, and show what is damaged and what can be restored')
         .addHelpText(
           'after',
-          '\nExit codes: 0 if all objects are intact, 1 for damage, a gap, a fork or missing groups. It runs no command.\n',
+          '\nExit codes: 0 if all is intact, 1 for damage, a gap, a fork or missing groups. It runs no command.\n',
         )
         .action(calls.offline(lazy(async () => (await import('./archive-contents.js')).archiveVerify))),
     )
