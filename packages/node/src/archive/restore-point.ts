@@ -53,6 +53,9 @@ export interface RestorePoint {
   readonly history: string;
   /** That of its last entry, in milliseconds since 1970. */
   readonly date: number;
+  readonly index: number;
+  /** That of its last entry up to the date. */
+  readonly term: number;
   /** The nodes that voted at that point. With shards, those of the first shard. */
   readonly voters: readonly string[];
   /** The approximate bytes of `read`. */
@@ -154,6 +157,8 @@ export async function findRestorePoint(
     description: `${what} of the cluster ${historyText(history)}`,
     history: id,
     date: point.date,
+    index: point.index,
+    term: scanned.term,
     voters,
     size,
     read,
@@ -238,8 +243,8 @@ async function intactBackup(
       onProgress(`verifying the backup: ${sizeText(size)} of ${sizeText(backup.size || size)}`);
     });
     try {
-      const { configuration } = await verifyBackupBytes(bytes);
-      return { ...backup, size, configuration };
+      const { configuration, term } = await verifyBackupBytes(bytes);
+      return { ...backup, size, configuration, term };
     } catch (error) {
       if (!isDamage(error)) throw error;
       warn(`${backup.name} is damaged, so an older backup is needed: ${error.message}`);
@@ -250,6 +255,7 @@ async function intactBackup(
 
 interface Configured {
   readonly configuration: Configuration;
+  readonly term: number;
 }
 
 interface Scan extends Configured {
@@ -276,10 +282,10 @@ async function scan(
 ): Promise<Scan> {
   const { index, date } = backup;
   let point = { index, date };
-  let { configuration } = backup;
+  let { configuration, term } = backup;
   let lastConfiguration = configuration;
   let lastRead = index;
-  const result = (): Scan => ({ point, configuration, lastRead, isReached: lastRead >= limits.index });
+  const result = (): Scan => ({ point, configuration, term, lastRead, isReached: lastRead >= limits.index });
   for await (const read of readLog(archive, segments, { after: index, to: limits.index }, signal)) {
     if (!(read instanceof DatedBatch)) return { ...result(), damage: read.damage };
     onProgress(`verifying the log: ${pointText(point)}`);
@@ -288,7 +294,7 @@ async function scan(
       if (batch.kind(next) === EntryKind.Configuration) lastConfiguration = decodeConfiguration(batch.payload(next));
       const isCommand = batch.kind(next) === EntryKind.Command;
       const entry = { index: next, date: (isCommand ? dateOf?.(batch.payload(next)) : undefined) ?? read.dateOf(next) };
-      if (entry.date <= limits.date) [point, configuration] = [entry, lastConfiguration];
+      if (entry.date <= limits.date) [point, configuration, term] = [entry, lastConfiguration, batch.term(next)];
       else if (isCommand) return { ...result(), isReached: true, later: entry };
     }
   }

@@ -93,7 +93,14 @@ export async function* saveGroups(client: RaftClient, options: SaveGroupsOptions
       });
       if (fate === 'stored' && from !== undefined && !(await from.hasState(group))) yield missing(group, from, options);
       else if (fate === 'stored') yield { type: 'saved', group, bytes: read(group) };
-      else if (fate !== 'unused') yield { type: 'ended', group };
+      else if (fate === 'ended') yield { type: 'ended', group };
+      else if (fate === 'lost') {
+        options.warn(
+          `the nodes of group ${group} have left, so a restore of this backup will report it as missing. Restore ` +
+            'its last backup under another name, and end it with deleteGroup',
+        );
+        yield { type: 'missing', group };
+      }
     }
   }
   const isPlain = names.length === 0 && listsAll;
