@@ -126,7 +126,10 @@ describe('groups, with processes that are killed', function () {
     await source.processes.restart('n3', source.command('n3', { ...options, creates: ['solo'] }));
     await source.group('solo').write(Buffer.from('of solo'));
     await source.expects('success', 'snapshot', 'save', withSolo);
-    await until(async () => (await source.raftctl('status')).said.includes('other groups up to'), 'all are archived');
+    await until(async () => {
+      const { code, said } = await source.raftctl('archive', 'verify', archive);
+      return code === 0 && said.includes('solo');
+    }, 'all are archived');
     for (const id of IDS) await source.processes.kill(id);
   });
   after(() => source[Symbol.asyncDispose]());

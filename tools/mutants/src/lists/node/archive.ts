@@ -30,8 +30,8 @@ export const ARCHIVE: readonly Mutant[] = [
     'a-restore-ends-silently-at-a-gap',
     RULE,
     'restore-point',
-    'if (!hasShards && !isReached && point.index < end.index) {',
-    'if (!hasShards && !isReached && point.index < 0) {',
+    '!isPassed && lastRead < end.index) {',
+    '!isPassed && lastRead < 0) {',
   ),
   one(
     'a-date-is-restored-despite-a-wrong-clock',
