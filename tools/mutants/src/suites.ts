@@ -205,6 +205,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/node': [
     { project: 'packages/node', only: /^renumber\b/, sources: /\/renumber/ },
     { project: 'packages/lolraft', only: /^raft-app\/restore\b/, sources: /\/renumber/ },
+    { project: 'packages/node', only: /^group-lists\b/, sources: /\/archive\/group-/ },
     {
       project: 'packages/node',
       only: /^(archived-log|archive-rules|log-tree|choose-history|retention|replay-start|restart-check)\b/,
