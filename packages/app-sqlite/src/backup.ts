@@ -52,7 +52,8 @@ export async function backUpDatabase(options: BackupOptions): Promise<{ readonly
     return { index };
   } catch (cause) {
     const code = isDamage(cause) ? 'CORRUPTION' : 'INVALID_ARGUMENT';
-    const message = `no backup of ${database} was made: ${errorMessage(cause)}`;
+    const hint = options.withoutWal === true ? '. If its WAL is lost, it may have been whole only with that' : '';
+    const message = `no backup of ${database} was made: ${errorMessage(cause)}${hint}`;
     throw new RaftError(cause instanceof RaftError ? cause.code : code, message, { cause });
   } finally {
     connection?.close();

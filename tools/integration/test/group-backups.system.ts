@@ -310,6 +310,18 @@ describe('the backup of a cluster with groups', function () {
     await until(async () => (await raftctl('status')).code === 0, 'the cluster is healthy');
   });
 
+  it('covers the first writes of a group that follow its first backup', async () => {
+    await startAll({ ...backup({ logInterval: 3_000 }), groups: ['anna', 'idle'] });
+    await until(() => backupsOf('anna').length > 0, 'the first backup');
+    await write('anna', 'first');
+    await until(() => backupsOf('anna').length > 1, 'the second backup');
+    await mainIsArchived();
+    await loseAllDisks();
+    expect(backupsOf('idle')).to.have.length(1);
+    await restore([cluster.path('archive')]);
+    expect(await read('anna')).to.equal('first');
+  });
+
   it('ends a restore to a date at that date if main was idle, whatever is lost later', async () => {
     const from = cluster.path('archive');
     await startAll(backup({ every: '500ms', prune: false }));
@@ -404,12 +416,15 @@ describe('the backup of a cluster with groups', function () {
     const command = ['snapshot', 'save', file, '--force', '--node', cluster.members['n1'] ?? ''];
     expect(await succeeds(...command)).to.match(/bytes, 2 groups$/);
     await node('n2').createGroup('pair', { members: ['n2', 'n3'] });
+    await rejects(node().createGroup('never', { restore: cluster.path('typo') }));
     const refused = await raftctl(...command);
     expect([refused.code, refused.said.includes('has no state of group pair')], refused.said).to.deep.equal([2, true]);
     await cluster.stop('n3');
     expect((await raftctl('complete-restore')).said).to.include('n3 is down');
     await cluster.stop('n2');
-    expect(await succeeds(...command, '--stale')).to.match(/only n\d, n\d know[^]*group pair, so the file records/);
+    expect(await succeeds(...command, '--stale'))
+      .to.match(/only n\d, n\d know[^]*group pair, so the file records/)
+      .and.not.to.include('group never');
     await loseAllDisks();
     const [{ code, said }] = await Promise.all([raftctl('init', '--from', file), startAll({ bootstrap: 'manual' })]);
     expect([code === 0, said.includes('missing groups: pair')], said).to.deep.equal([false, true]);

@@ -1,8 +1,9 @@
 /*
  * The continuous backup of the groups other than `main`, by the leader of `main`. They have no log in the archive.
  *
- * 1. A group is listed (`group-lister.ts`) before its first backup. That follows one `logInterval` after it is noticed,
- *    which covers its first writes. It is saved again on the schedule, and after a change of its voters.
+ * 1. A group is listed (`group-lister.ts`) before its first backup. That follows one `logInterval` after it is noticed.
+ *    A slow creation may use up that time, so a group that changes in the next `logInterval` is saved once more, which
+ *    covers its first writes. It is saved again on the schedule, and after a change of its voters.
  * 2. A group that fails or is lost is reported, keeps its backups, and stops no other.
  * 3. A backup is deleted only after a newer one was read back, or once the retention has passed since the group ended.
  *    As for `main`, the leader first looks for the parts of a clone (`foreign-check.ts`).
@@ -52,6 +53,8 @@ interface Job {
   isStored: boolean;
   hasEnded?: boolean;
   isSaving?: boolean;
+  /** The index of the group's first backup, until the second look at it. */
+  firstIndex?: number | undefined;
   attempts: number;
   /** Since when the attempts have failed, by `performance.now`, and the last result of `causeOf`. */
   failure?: { readonly since: number; readonly cause: string } | undefined;
@@ -290,11 +293,18 @@ export class GroupBackups {
 
   async #save(client: RaftClient, id: GroupId, job: Job): Promise<void> {
     const { archive, history, schedule, signal } = this.#deps;
-    const { local } = job;
+    const { local, firstIndex } = job;
+    const isFirst = this.#of(id).length === 0;
+    const markSaved = (): void => {
+      Object.assign(job, { attempts: 0, failure: undefined, firstIndex: undefined });
+      if (job.local === local) Object.assign(job, { dueAt: Infinity, changedAt: undefined });
+    };
     if (this.#lister.list?.groups.get(id)?.state !== 'stored') await this.#list();
     const parts = saveGroup(client.group(id), { timeout: SNAPSHOT_TIMEOUT, signal });
     try {
       const first = await parts.next();
+      const index = first.value?.index;
+      if (!isFirst && index === firstIndex) return markSaved();
       // It follows the snapshot, so a restore to a date or an entry gets no later write.
       const entry = await this.#upload.storeNewEntry();
       const stamp = { index: entry.index, tag: tagOf(entry), date: Date.now() };
@@ -313,8 +323,8 @@ export class GroupBackups {
       // An audit may have listed it meanwhile.
       this.#forget(backup, id).unshift(backup);
       this.#verified.set(id, backup);
-      Object.assign(job, { attempts: 0, failure: undefined });
-      if (job.local === local) Object.assign(job, { dueAt: Infinity, changedAt: undefined });
+      markSaved();
+      if (isFirst) Object.assign(job, { dueAt: 0, changedAt: performance.now(), firstIndex: index });
     } finally {
       await parts.return();
     }

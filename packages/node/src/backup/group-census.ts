@@ -98,12 +98,14 @@ export class GroupCensus {
     const has = (state: string): boolean => reports.some((report) => report.state === state);
     if (reports.some(({ isDeleted }) => isDeleted === true)) return 'ended';
     if (has('stored')) return 'stored';
+    // Only a store that has reserved a name can have begun its group, and its report would show that.
+    const reservers = reports.flatMap(({ reservedBy }) => reservedBy);
+    const lacksReserver = reservers.some((store) => !reports.some((report) => report.store === store));
     const [node, cause] = [...this.#silent][0] ?? [];
-    if (node !== undefined)
+    if (node !== undefined && (has('removed') || lacksReserver || reservers.length === 0))
       throw new UnavailableError(`only ${node} may have it, which gives no report`, 'not_applied', cause);
     if (has('removed')) return 'ended';
-    const stores = new Set(reports.map(({ store }) => store));
-    if (reports.some(({ reservedBy }) => reservedBy.some((store) => !stores.has(store)))) return 'lost';
+    if (lacksReserver) return 'lost';
     return reports.some(({ attempt }) => attempt !== undefined) ? 'beginning' : 'unused';
   }
 

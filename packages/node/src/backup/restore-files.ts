@@ -106,7 +106,10 @@ export class RestoreFiles {
     const target: RestoreOptions = typeof source === 'string' ? { from: source } : source;
     if (target.tasks !== undefined) return (this.#file = await databaseOf(target));
     if (typeof target.from === 'string' && !isArchive(target.from, 'restore'))
-      throw new InvalidArgumentError(`restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX`);
+      throw new InvalidArgumentError(
+        `restore: ${target.from} is no archive: name its folder, or s3://BUCKET/PREFIX. For a plain SQLite file, ` +
+          "add tasks: 'keep' or 'drop'",
+      );
     using opened = await openArchive(target.from, this.#options.openBucket);
     this.#source = target.from;
     const point = await this.find(opened.archive, target);
