@@ -84,6 +84,14 @@ describe('the lists of groups in an archive', () => {
     }
   });
 
+  it('prove nothing if the log is newer than the last one that is left', async () => {
+    await list(2, 1, { gone: 'stored' });
+    await save(3, 'gone');
+    archive.objects.delete(await list(4, 1, { gone: 'ended', young: 'stored' }));
+    expect((await restore(5, 1)).doubt).to.include('no intact list');
+    expect((await restore(3, 1, { before: 4 })).doubt).to.equal(undefined);
+  });
+
   it('are pruned up to the one that the oldest backup needs', async () => {
     for (const index of [1, 2, 4, 6]) await list(index, 1, {});
     await pruneLists(archive, newBackup({ history, index: 5, date: 5, size: 1, version: '0' }), signal);

@@ -250,7 +250,7 @@ describe('the backup of a cluster with groups', function () {
       /gets no backup of group bad, because of [A-Z_]+: read the log/.test((await raftctl('status')).said);
     await until(warns, 'status warns');
     expect((await raftctl('status')).said).not.to.match(/secret|deleteGroup/);
-    expect(backupsOf('good')).to.have.length(1);
+    expect(backupsOf('good')).not.to.have.length(0);
     await loseAllDisks();
     const verified = await raftctl('archive', 'verify', cluster.path('archive'));
     expect([verified.code, verified.said.includes('no backup of group bad')]).to.deep.equal([1, true]);
@@ -475,6 +475,9 @@ describe('the backup of a cluster with groups', function () {
     await until(() => backupsOf('anna').length > 0 && backupsOf('bert').length > 0, 'the backups');
     await loseAllDisks();
     const copy = cluster.path('copy');
+    // A group whose write came after its first backup has a second one.
+    for (const group of ['anna', 'bert'])
+      for (const name of backupsOf(group).sort().slice(0, -1)) rmSync(path.join(cluster.path('archive'), name));
     const [anna = '', bert = ''] = ['anna', 'bert'].map((group) => path.join(copy, backupsOf(group)[0] ?? ''));
     const remove = (folder: string) => () => rmSync(path.resolve(copy, folder), { recursive: true });
     const swap = (): void => {
@@ -659,7 +662,7 @@ describe('the backup of a cluster with groups', function () {
     };
     await startAll(backup());
     await createWithData('anna', 'bert');
-    await until(() => backupsOf('anna').length + backupsOf('bert').length === 2, 'the first backups');
+    await until(() => backupsOf('anna').length > 0 && backupsOf('bert').length > 0, 'the first backups');
     await mainIsArchived();
     await cluster.stop('n1');
     cpSync(cluster.path('n1'), cluster.path('clone'), { recursive: true });

@@ -3,8 +3,10 @@
  *
  *   all-groups/HISTORY/DATE-INDEX-TAG-TERM     a list of all used names and their states, as JSON in gzip
  *   groups/HISTORY/NAME/DATE-INDEX-TAG-EVERY   a backup, as `snapshot save --group` writes it, and its schedule
+ *   markers/HISTORY/DATE-INDEX-TAG-TERM        proof that the list of this name was stored
  *
- * The lists have a folder of their own, so that the loss of either folder shows in the other.
+ * Each kind has a folder of its own, so that a loss in one shows in another. The lists sort before `log`, and their
+ * markers after it. So a copy in the order of names, interrupted or of a live archive, hides no list of its log.
  * INDEX and TAG name an entry of `main`, and TERM is its term. The object belongs to exactly the logs that have this
  * entry, also if clones write to one history. INDEX also orders the objects, because a clock may be wrong.
  * In NAME, each character other than a digit or a letter in lower case is `-` and its code in hexadecimal.
@@ -22,6 +24,8 @@ import { isDamage } from './segment.js';
 
 const PART = /^(?:([^/]+)\/)?(\d{1,16})-(\d{1,16})-([0-9a-f]{8})-(\d{1,16})$/;
 const ESCAPED_GROUP = /^(?:[a-z0-9]|-(?:2d|5f|4[1-9a-f]|5[0-9a])){1,63}$/;
+const LISTS = 'all-groups';
+const MARKERS = 'markers';
 const LIST_FORMAT = 1;
 /** Bytes of a list's JSON. That is enough for two million names. */
 const MAX_LIST_BYTES = 256 * 1024 * 1024;
@@ -90,21 +94,27 @@ export async function verifyGroupBackup(id: GroupId, bytes: AsyncIterable<Uint8A
   if (group !== id) throw new CorruptionError(`it is a backup of group ${group}`);
 }
 
-/** The newest first. */
+/** The newest first. That includes those of which only the marker is left. */
 export async function findLists(archive: Archive, history: string, signal?: AbortSignal): Promise<ListPart[]> {
-  const lists: ListPart[] = [];
-  for await (const { name, stamp, last } of partsIn(archive, `all-groups/${history}/`, signal))
-    lists.push({ ...stamp, name, term: last });
-  return lists.sort(newestFirst);
+  const lists = new Map<string, ListPart>();
+  for (const folder of [LISTS, MARKERS])
+    for await (const { stamp, last } of partsIn(archive, `${folder}/${history}/`, signal)) {
+      const part = newListPart(history, stamp, last);
+      lists.set(part.name, part);
+    }
+  return [...lists.values()].sort(newestFirst);
 }
 
+const markerOf = ({ name }: ListPart): string => MARKERS + name.slice(LISTS.length);
+
 export function newListPart(history: string, stamp: Stamp, term: number): ListPart {
-  return { ...stamp, term, name: `all-groups/${history}/${stampText(stamp)}-${term}` };
+  return { ...stamp, term, name: `${LISTS}/${history}/${stampText(stamp)}-${term}` };
 }
 
 export async function putList(archive: Archive, part: ListPart, list: GroupList, signal?: AbortSignal): Promise<void> {
   const stored = { format: LIST_FORMAT, stamp: stampText(part), isComplete: list.isComplete, groups: [...list.groups] };
   await archive.put(part.name, [await promisify(gzip)(JSON.stringify(stored))], signal);
+  await archive.put(markerOf(part), [Buffer.from('\n')], signal);
 }
 
 /** Undefined if it is damaged or gone, has the contents of another list, or a later format. */
@@ -130,5 +140,6 @@ export function isSameList(a: GroupList | undefined, b: GroupList | undefined): 
 export async function pruneLists(archive: Archive, oldest: Backup, signal: AbortSignal): Promise<void> {
   const lists = await findLists(archive, oldest.history, signal);
   const needed = lists.findIndex(({ index, date }) => index <= oldest.index && date <= oldest.date);
-  for (const { name } of needed < 0 ? [] : lists.slice(needed + 1)) await archive.delete(name, signal);
+  for (const part of needed < 0 ? [] : lists.slice(needed + 1))
+    for (const name of [markerOf(part), part.name]) await archive.delete(name, signal);
 }

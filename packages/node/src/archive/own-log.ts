@@ -10,8 +10,11 @@ export const SEGMENT_BYTES = 4 * 1024 * 1024;
 /** Several, because entries without a command can be equal in two histories. */
 export const COMPARED_SEGMENTS = 4;
 
-/** No session gets this id, so its end is an entry without an effect, which every build can apply. */
-const UNUSED_SESSION = Number.MAX_SAFE_INTEGER;
+/**
+ * No session gets such an id, so its end is an entry without an effect, which every build can apply. It is random,
+ * because clones that start alike can give an entry the same log time.
+ */
+const unusedSession = (): number => Number.MAX_SAFE_INTEGER - Math.floor(Math.random() * 2 ** 32);
 /** Milliseconds for the commit of that entry. */
 const COMMIT_TIMEOUT = 10_000;
 
@@ -65,7 +68,7 @@ export class OwnLog {
 
   /** Commits an entry, which no earlier copy of the cluster has. @throws {RaftError} */
   async newEntry(signal: AbortSignal): Promise<EntryId> {
-    const { index } = await this.#group.session('close', UNUSED_SESSION, { signal, timeout: COMMIT_TIMEOUT });
+    const { index } = await this.#group.session('close', unusedSession(), { signal, timeout: COMMIT_TIMEOUT });
     const id = await this.idOf(index);
     if (id === undefined) throw new UnavailableError(`entry ${index} cannot be read`, 'not_applied');
     return id;

@@ -88,6 +88,15 @@ describe('init', () => {
     return await result;
   }
 
+  const position = { index: 9, term: 1, time: 0, configuration: voters(...IDS), configurationIndex: 0 };
+  const header = { cluster: clusterId('1'.repeat(32)), group: DEFAULT_GROUP, ...position };
+
+  it('refuses to restore a backup with a member of an older release', async () => {
+    released = 'c';
+    for (const id of IDS) start(id, undefined, () => encodeResource(header, [], []));
+    expect(await init()).to.include('INVALID_ARGUMENT: c runs an older release than a');
+  });
+
   for (const [version, what, request, old] of [
     [11, 'by default', {}, undefined],
     [11, 'if the request allows more', { maxVersion: 12 }, undefined],
@@ -142,8 +151,6 @@ describe('init', () => {
   });
 
   it('restores the backup of the member that has the command, whatever the archives have', async () => {
-    const position = { index: 9, term: 1, time: 0, configuration: voters(...IDS), configurationIndex: 0 };
-    const header = { cluster: clusterId('1'.repeat(32)), group: DEFAULT_GROUP, ...position };
     start('a', undefined, () => encodeResource(header, [], []));
     for (const id of ['b', 'c']) start(id, hasBackup);
     expect(await init()).to.equal(CREATED);

@@ -683,6 +683,9 @@ class InitWaiter {
           'give all the same',
       );
     if (node.id !== own.id) checkAdmits(node, this.#running[0] === 'Restore');
+    // An older build may stop at the first entry of the restored cluster, or ignore a part of the backup.
+    if ((own.restored !== '' || this.#running[0] === 'Restore') && (node.maxVersion ?? 0) < BUILD_VERSIONS.max)
+      throw new InvalidArgumentError(`${node.id} runs an older release than ${own.id}: restore with the same on all`);
     // Two members would choose different numbers for one cluster. Of two requests, at least one sees the other.
     const renumbers = own.restored !== '' && this.#options.spool?.renumber !== undefined;
     if (renumbers && node.id !== own.id && node.running !== undefined)
