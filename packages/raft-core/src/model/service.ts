@@ -409,7 +409,7 @@ export type MemberRole = 'voter' | 'incoming' | 'outgoing' | 'learner';
 export interface MemberStatus {
   /** The member's id. */
   readonly id: NodeId;
-  /** Where the other members dial it. */
+  /** Where the other members dial it. A group's only member reports where it runs. */
   readonly address: string;
   /** Whether it votes. */
   readonly role: MemberRole;

@@ -417,6 +417,7 @@ export class RaftGroup {
     return groupStatus(this.#driver.consensus.state, {
       group: this.id,
       clusterId: this.#driver.host.clusterId,
+      ownAddress: this.#driver.host.address(),
       appliedIndex: this.#driver.applier.applied,
       snapshot: this.#driver.snapshots?.status(),
       peersUp: this.#driver.host.peersUp,

@@ -1,6 +1,6 @@
 import type { Progress } from '../../consensus/replication/progress.js';
 import type { ConsensusState } from '../../consensus/state.js';
-import { findMember, isJoint, membersOf, type Configuration, type Member } from '../../model/configuration.js';
+import { isJoint, membersOf, type Configuration, type Member } from '../../model/configuration.js';
 import type { RaftError } from '../../model/errors.js';
 import type { ClusterId, GroupId, NodeId } from '../../model/ids.js';
 import type {
@@ -44,15 +44,22 @@ function roleOf(configuration: Configuration, id: NodeId): MemberRole {
   return !isJoint(configuration) || votes(configuration.outgoing) ? 'voter' : 'incoming';
 }
 
-function membershipOf({ configurations, commitIndex, leadership }: Readonly<ConsensusState>): MembershipStatus {
+/**
+ * A group's only member reports the address at which it runs, never the stored one. No peer can refuse a clone of it,
+ * and the stored address would lead the clone and its clients to the original, which has the same ids.
+ */
+function membershipOf(state: Readonly<ConsensusState>, ownAddress: string | undefined): MembershipStatus {
+  const { configurations, commitIndex, leadership } = state;
   const { index, configuration } = configurations.current;
+  const members = membersOf(configuration);
+  const isAlone = members.length === 1 && members[0]?.id === state.identity.node;
   return {
     index,
     committed: index <= commitIndex,
     joint: isJoint(configuration),
-    members: membersOf(configuration).map(({ id, address, store, priority = 0, promoting }) => ({
+    members: members.map(({ id, address, store, priority = 0, promoting }) => ({
       id,
-      address,
+      address: isAlone ? (ownAddress ?? address) : address,
       role: roleOf(configuration, id),
       store,
       priority,
@@ -83,6 +90,7 @@ function versionsOf(build: VersionRange | undefined): VersionRange | undefined {
 export interface StatusSources {
   readonly group: GroupId;
   readonly clusterId: ClusterId;
+  readonly ownAddress: string | undefined;
   readonly appliedIndex: number;
   readonly snapshot: SnapshotStatus | undefined;
   readonly peersUp: Pick<ReadonlySet<NodeId>, 'has'>;
@@ -109,6 +117,7 @@ export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSour
   const { group, clusterId, appliedIndex, snapshot, peersUp, pending, diskFull, settings, failure, beatsOf, now } =
     sources;
   const { configuration, identity, log, leadership } = state;
+  const membership = membershipOf(state, sources.ownAddress);
   const peers: PeerStatus[] = [];
   for (const member of membersOf(configuration)) {
     if (member.id === identity.node) continue;
@@ -135,7 +144,7 @@ export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSour
     role: failure === undefined ? state.role : 'follower',
     term: state.term,
     leader: failure === undefined ? state.leader : undefined,
-    leaderAddress: state.leader === undefined ? undefined : findMember(configuration, state.leader)?.address,
+    leaderAddress: membership.members.find(({ id }) => id === state.leader)?.address,
     commitIndex: state.commitIndex,
     appliedIndex,
     firstIndex: log.baseIndex + 1,
@@ -145,7 +154,7 @@ export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSour
     snapshotIndex: state.snapshot.index,
     snapshot: snapshot ?? NO_SNAPSHOTS,
     clusterVersion: configuration.clusterVersion,
-    membership: membershipOf(state),
+    membership,
     phi: state.role === 'leader' || state.leader === undefined ? undefined : phiOf(state, state.leader, sources),
     failure: failure?.message,
     peers,

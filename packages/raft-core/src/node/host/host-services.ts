@@ -63,6 +63,8 @@ export interface HostServices {
   write(group: GroupId, effect: Extract<Effect, { type: 'write' }>): void;
   dropWrites(group: GroupId): void;
   diskFull(): boolean;
+  /** See `RaftHost.address`. Undefined until the transport has started. */
+  address(): string | undefined;
   /** See `RaftStorage.checkSpace`. Resolves if the storage cannot tell. */
   checkSpace(bytes: number): Promise<void>;
   /** See `RaftHost.isArchived`. True if the host has no archive. */

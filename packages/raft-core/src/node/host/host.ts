@@ -92,6 +92,7 @@ export class RaftHost {
   readonly #start: RecordedStart;
   readonly #clock: Clock;
   readonly #transport: Transport;
+  #isListening = false;
   readonly #storage: RaftStorage;
   readonly #replicas: ReplicaStorage;
   readonly #snapshots: SnapshotStore | undefined;
@@ -319,6 +320,7 @@ export class RaftHost {
       await this.#groups.load(stored);
       this.#mounts = new Mounts(typeof mounting === 'function' ? mounting(this) : mounting, this.#forwarder);
       await this.#transport.start(identity, this.#handlers());
+      this.#isListening = true;
     } catch (error) {
       // If the storage fails too, the history keeps a start that no peer has met. That is harmless.
       await this.#start.undo().catch(() => undefined);
@@ -402,6 +404,7 @@ export class RaftHost {
         this.#disk.drop(group);
       },
       diskFull: () => this.#disk.full,
+      address: () => (this.#isListening ? this.address : undefined),
       checkSpace: async (bytes) => await options.storage.checkSpace?.(bytes),
       isArchived: async (group, index) => (await this.isArchived?.(group, index)) ?? true,
       admitToDisk: (bytes, needsPeerReserve) => this.#disk.admit(bytes, needsPeerReserve),
