@@ -12,6 +12,7 @@ import {
   type RestoreSource,
 } from '@lolraft/raft-core';
 import { Semaphore } from '@lolraft/raft-core/internal';
+import { type Admission, NOT_ADMITTED } from './admission.js';
 import { type Decision, decide, recordOf } from './decide.js';
 import type { CreateGroupOptions } from './options.js';
 import type { Replicas } from './replicas.js';
@@ -39,6 +40,7 @@ export type Request =
 export type Attempt = boolean | { readonly reason: string; readonly isOfRestore?: true };
 
 interface CreatorDeps extends Omit<SurveyDeps, 'signal'>, ReportDeps {
+  readonly admission: Admission;
   readonly clock: Clock;
   readonly replicas: Replicas;
   readonly openBackup: (id: GroupId, file: string, signal: AbortSignal) => Promise<RestoreSource>;
@@ -109,6 +111,7 @@ export class ReplicaCreator {
         if (progress.state !== 'complete') return { reason: MAY_LACK_GROUPS, isOfRestore: true };
         if (!progress.isEndRecorded && !this.#mayBeginAfterOlderRestore(id, request)) return false;
       }
+      if (!this.#deps.admission.check()) return { reason: NOT_ADMITTED };
       const reservation = reservationOf(id, host.storeId);
       await reservations.add([reservation]);
       const { incomplete } = await ask(reservation);

@@ -21,6 +21,7 @@ import {
   UnavailableError,
 } from '@lolraft/raft-core';
 import { backoff, errorMessage, waitFor } from '@lolraft/raft-core/internal';
+import { type Admission, NOT_ADMITTED } from './admission.js';
 import { isUnknown } from './decide.js';
 import { mainMembership } from './report.js';
 import { type BoundNode, otherStores } from './reservation-fetcher.js';
@@ -37,6 +38,7 @@ const FAILURES_BEFORE_WARNING = 8;
 type Client = Pick<RaftClient, 'call'>;
 
 interface DeleteDeps {
+  readonly admission: Admission;
   readonly host: RaftHost;
   readonly client: Client;
   readonly log: Log;
@@ -54,7 +56,7 @@ function isMajority(host: RaftHost, counts: (store: string | undefined) => boole
  * @throws {RaftError}
  */
 export async function deleteGroup(
-  { host, client, log, signal }: DeleteDeps,
+  { admission, host, client, log, signal }: DeleteDeps,
   id: GroupId,
   survey: Survey,
 ): Promise<void> {
@@ -68,6 +70,7 @@ export async function deleteGroup(
     );
   }
   if (isUnknown(survey)) throw new GroupNotFoundError(id);
+  if (!admission.check()) throw new UnavailableError(`group ${id} is not deleted: ${NOT_ADMITTED}`, 'not_applied');
   // This node is called like the others, so that it checks the role before any mark exists.
   await requestDeletion(client, { address: host.address, store: host.storeId }, id, signal);
   const marked = new Set<string | undefined>([host.storeId]);

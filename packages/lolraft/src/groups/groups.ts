@@ -27,6 +27,7 @@ import {
   waitAtMost,
   waitFor,
 } from '@lolraft/raft-core/internal';
+import { Admission } from './admission.js';
 import { type Attempt, ReplicaCreator, type Request } from './creator.js';
 import { isDeleted, isUnknown } from './decide.js';
 import { deleteGroup, DeletionWatcher } from './deletions.js';
@@ -98,7 +99,7 @@ export class Groups {
   readonly #starting: Set<GroupId>;
   /** The groups that the node is trying to create, because a peer has sent a message for them. */
   readonly #reported = new Set<GroupId>();
-  #hasSeenLeader = false;
+  readonly #admission: Admission;
   #restoring: Promise<void> | undefined;
   #running: Running | undefined;
 
@@ -111,9 +112,7 @@ export class Groups {
     this.#reportDeps = { ...deps, gate, fetcher: this.#fetcher, attempts: new Map() };
     this.#starting = new Set(named.map(groupId));
     setMaxListeners(0, this.#closing.signal);
-    host.events.on('state', ({ group, leader }) => {
-      this.#hasSeenLeader ||= group === DEFAULT_GROUP && leader !== undefined;
-    });
+    this.#admission = new Admission(host);
     host.events.on('groupMissing', ({ group, state }) => {
       if (state !== undefined || this.#reported.has(group)) return;
       this.#reported.add(group);
@@ -185,6 +184,7 @@ export class Groups {
     const creator = new ReplicaCreator({
       ...this.#deps,
       ...this.#reportDeps,
+      admission: this.#admission,
       clock: this.#clock,
       client,
       initialMembers,
@@ -284,7 +284,7 @@ export class Groups {
   /** The default timeout covers neither initial members that start much later, nor a queue of calls that moves. */
   get #extendsTimeout(): boolean {
     const movedAt = this.#running?.creator.queueMovedAt ?? -Infinity;
-    return !this.#hasSeenLeader || this.#clock.now() - movedAt < CREATE_TIMEOUT;
+    return !this.#admission.hasSeenLeader || this.#clock.now() - movedAt < CREATE_TIMEOUT;
   }
 
   join(name: string, input: unknown): Promise<void> {
@@ -322,7 +322,11 @@ export class Groups {
       for (let failures = 1; ; failures++) {
         if (signal.aborted) throw new AbortedError(mayBeMarked ? 'unknown' : 'not_applied', signal.reason);
         try {
-          await deleteGroup({ ...this.#deps, client, signal }, id, await creator.survey(id, signal));
+          await deleteGroup(
+            { admission: this.#admission, ...this.#deps, client, signal },
+            id,
+            await creator.survey(id, signal),
+          );
           return;
         } catch (error) {
           if (!(error instanceof UnavailableError)) throw error;
@@ -402,6 +406,7 @@ export class Groups {
           if (isDeleted(reports) || (incomplete === undefined && reports.every(({ state }) => state !== 'stored')))
             throw new GroupNotFoundError(id);
         }
+        await this.#admission.wait(remaining());
         await move({ ...this.#deps, client: client.group(id), remaining, ended }, id);
       };
       return this.#within(timeout, id, signal, (ended) => this.#enqueue(id, ended, (parts) => operation(parts, ended)));
@@ -444,7 +449,7 @@ export class Groups {
     const { signal } = this.#closing;
     let warnAt = this.#clock.now() + WARNING_DELAY;
     const onWait = ({ reason: why }: Wait): void => {
-      if (this.#clock.now() < warnAt || !this.#hasSeenLeader) return;
+      if (this.#clock.now() < warnAt || !this.#admission.hasSeenLeader) return;
       warnAt = Infinity;
       log.warn({ group: id, why }, 'the group is not created yet');
     };
