@@ -8,6 +8,8 @@ export interface UserFacingError extends Error {
   readonly code: string;
   readonly outcome: Outcome;
   readonly retryable: boolean;
+  /** Whether the message says what was applied, so that it needs no note on an unknown outcome. */
+  readonly statesOutcome?: boolean;
 }
 
 /** Whether the user can act on an error. Any other error is a bug. */
@@ -42,5 +44,6 @@ export function describeFailure(
   if (json) return printableJson({ error: { code, message, outcome, retryable, ...app } });
   const text = indented(app === undefined ? message : `${app.appCode}: ${message}`);
   const data = app?.data === undefined ? '' : ` ${printableJson(app.data)}`;
-  return `${program}: ${text}${data}${outcome === 'unknown' ? ' (it may have been applied all the same)' : ''}`;
+  const isInDoubt = outcome === 'unknown' && error.statesOutcome !== true;
+  return `${program}: ${text}${data}${isInDoubt ? ' (it may have been applied all the same)' : ''}`;
 }

@@ -56,6 +56,8 @@ describe('a failed command', () => {
     expect((await failing(new DeadlineExceededError('unknown'))).lines).to.deep.equal([
       'prog: the deadline has passed (it may have been applied all the same)',
     ]);
+    const stated = Object.assign(new UnavailableError('half is done', 'unknown'), { statesOutcome: true });
+    expect((await failing(stated)).lines).to.deep.equal(['prog: half is done']);
     expect(await failing(new InvalidArgumentError('so not'))).to.deep.equal({ code: 2, lines: ['prog: so not'] });
   });
 

@@ -52,8 +52,12 @@ interface GroupsRound extends Round {
 }
 
 /** The cluster exists, and no repetition of the command helps by itself. */
-function incomplete(text: string): RaftError {
-  return new RaftError('UNAVAILABLE', `the restore is incomplete: ${text}`, { outcome: 'unknown', retryable: false });
+class IncompleteRestoreError extends RaftError {
+  readonly statesOutcome = true;
+
+  constructor(text: string) {
+    super('UNAVAILABLE', `the restore is incomplete: ${text}`, { outcome: 'unknown', retryable: false });
+  }
 }
 
 /** Why some nodes have given no report. Undefined if all have. */
@@ -88,10 +92,12 @@ async function surveyRestore({ client }: OnlineCall): Promise<GroupsRound> {
   }
   const { state, isSettled, unrestored, backup, obstacles } = restore;
   const denial = obstacles.find(({ isDenied }) => isDenied);
-  if (denial !== undefined) throw incomplete(denial.text);
+  if (denial !== undefined) throw new IncompleteRestoreError(denial.text);
   const cause = silenceText(nodes);
   if (cause === undefined && backup === undefined && state === 'unknown')
-    throw incomplete(`the node with the backup has lost its directory, and only main is restored. ${BEGIN_AGAIN}`);
+    throw new IncompleteRestoreError(
+      `the node with the backup has lost its directory, and only main is restored. ${BEGIN_AGAIN}`,
+    );
   if (cause !== undefined || !isSettled) {
     const left = unrestored > 0 ? `${unrestored} groups are left` : undefined;
     const end = state === 'partial' && restore.isEndRecorded ? UNRECORDED_END : undefined;
@@ -130,11 +136,13 @@ export async function awaitGroups(call: OnlineCall, node: string, deadline: numb
   const { isDone, isPartial, saved, lost, missing = [], progress } = last;
   if (lost !== undefined) {
     terminal.note(`raftctl: missing groups: ${lost.join(', ')}`);
-    throw incomplete(`it lacks ${groupsText(lost)}, and no node has the backup any more. ${BEGIN_AGAIN}`);
+    throw new IncompleteRestoreError(
+      `it lacks ${groupsText(lost)}, and no node has the backup any more. ${BEGIN_AGAIN}`,
+    );
   }
   if (missing.length > 0) {
     terminal.note(`raftctl: missing groups: ${missing.join(', ')}`);
-    throw incomplete(
+    throw new IncompleteRestoreError(
       `the backup lacks ${groupsText(missing)}. All else is restored, and serves. ` +
         'Restore each group of which you have a file by createGroup. Then run "raftctl complete-restore", which ' +
         'gives up the rest (docs/reference/groups.md#a-backup-that-lacks-groups)',
@@ -147,7 +155,7 @@ export async function awaitGroups(call: OnlineCall, node: string, deadline: numb
         'on by themselves: keep their directories, and see "raftctl status" and their logs',
     );
   if (isPartial === true && last.doubt !== undefined)
-    throw incomplete(
+    throw new IncompleteRestoreError(
       `groups may be missing, and deleted ones may be back, because ${last.doubt}. All else serves. Check the ` +
         'groups, and then run "raftctl complete-restore" (docs/reference/groups.md#a-backup-that-lacks-groups)',
     );
