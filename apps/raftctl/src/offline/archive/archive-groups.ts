@@ -88,7 +88,7 @@ export function groupLines(groups: readonly GroupBackupList[], verdict: GroupsVe
     listed.length > 0 && `has backups of ${groupsText(listed)}. "raftctl archive verify" says what a restore gives`,
     saved.length > 0 && `also restores ${groupsText(saved)}, saved at ${oldest} or later. --json lists the backups`,
     missing.length > 0 &&
-      `there is no backup of ${groupsText(missing)}. A new group gets one within seconds; else see "raftctl status"`,
+      `there is no backup of ${groupsText(missing)}: it is lost, damaged, or not made yet. See "raftctl status"`,
     doubt !== undefined && `a restore may lack groups, because ${doubt}`,
   ].filter((line) => line !== false);
 }
