@@ -52,6 +52,26 @@ describe('a copy of one host of a store with shards', function () {
       .and.to.match(/^at 3: copy copy$/m);
   });
 
+  it('takes no write for itself if it is a plain copy of the only host', async () => {
+    const transcript = await transcriptOf(`
+      settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1 KVS_REPLICAS=1
+      export KVS_ENDPOINTS=$(address 1) RAFTCTL_ENDPOINTS=$(address 1)
+      start h1; raftctl init
+      kvs put a live
+      stop h1
+      cp -r "$CLUSTER/h1/data" "$CLUSTER/copy"
+      start h1; ready h1
+      settings c 3 KVS_ID=h1 "KVS_DATA_DIR=$CLUSTER/copy" KVS_SHARDS=1 "KVS_MEMBERS=h1=$(address 3)"
+      start c
+      until grep -rqs 'another h1 runs at' "$CLUSTER/c"; do sleep 0.1; done
+      expected=copy
+      kvs put a copy --endpoints "$(address 3)" --timeout 3s || expected=live
+      echo "$expected is $(kvs get a)"
+      for n in c h1; do stop "$n"; done
+    `);
+    expect(transcript).to.match(/^(live|copy) is \1$/m);
+  });
+
   it('serves all keys of a source whose target was to be on another host', async () => {
     const transcript = await transcriptOf(`
       settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1 KVS_REPLICAS=1

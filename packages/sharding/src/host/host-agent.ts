@@ -154,18 +154,23 @@ export class HostAgent {
    * @param generation Must come from a map with the same id as this host's map.
    */
   async stopIfExcluded(generation = 0): Promise<void> {
-    const { host, note, replicas, warn } = this.#options;
+    const { note, warn } = this.#options;
     try {
       await note.learnGeneration(generation);
     } finally {
       if (this.#exclusion !== undefined) {
         warn('excluded', this.#exclusion);
-        // A change of replicas may wait long for a leader, and may start a group before it ends.
-        const stopAll = (): Promise<unknown> => Promise.all([...host.groups.keys()].map((id) => host.stopGroup(id)));
-        await Promise.all([replicas.close(), stopAll()]);
-        await stopAll();
+        await this.#stopGroups();
       }
     }
+  }
+
+  async #stopGroups(): Promise<void> {
+    const { host, replicas } = this.#options;
+    // A change of replicas may wait long for a leader, and may start a group before it ends.
+    const stopAll = (): Promise<unknown> => Promise.all([...host.groups.keys()].map((id) => host.stopGroup(id)));
+    await Promise.all([replicas.close(), stopAll()]);
+    await stopAll();
   }
 
   get #exclusion(): string | undefined {
@@ -193,6 +198,8 @@ export class HostAgent {
   async #refuseDuplicate(map: ShardMap): Promise<void> {
     this.#duplicate ??= await this.#findOriginal(map);
     if (this.#duplicate === undefined) return;
+    // A copy would lead each group that has no other member, and acknowledge writes that the service never gets.
+    await this.#stopGroups();
     this.#options.warn('duplicate', this.#duplicate);
     throw new RaftError('IDENTITY_MISMATCH', this.#duplicate);
   }
