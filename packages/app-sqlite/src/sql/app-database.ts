@@ -32,6 +32,8 @@ export interface Call {
   readonly recording: Recording | undefined;
   /** Set for a command of a log of calls. */
   readonly size?: RecordingSize | undefined;
+  /** The kind of each write of Drizzle that has not run, if the call tracks them. See `unrun-writes.ts`. */
+  readonly unrunWrites?: Map<unknown, string> | undefined;
   /** A failure of this node, or an `AppError` that has ended the transaction. It counts even if the app catches it. */
   failure?: Error;
   hasWritten?: boolean;
@@ -59,6 +61,10 @@ interface Prepared extends StatementInfo {
  * statement in a variable, while a snapshot replaces the database on only one node.
  */
 let running: { readonly database: AppDatabase; readonly call: Call } | undefined;
+
+export function runningCall(): Call | undefined {
+  return running?.call;
+}
 
 /** A call of a statement's `run`, `get` or `all` that `intercept` has kept from running. */
 export interface InterceptedStatement {

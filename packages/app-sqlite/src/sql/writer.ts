@@ -21,6 +21,7 @@ import { runDeclared } from './run-migrations.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { hasWord, quoteName } from './tokens.js';
 import { type TableFilter, TouchedTables } from './touched-tables.js';
+import { checkWritesHaveRun, trackWrites } from './unrun-writes.js';
 import { Recording, RecordingSize } from './recording.js';
 import { type RecordedCommand, type RecordedMigrations, Replay, replayMigrations, type Step } from './replay.js';
 
@@ -143,7 +144,7 @@ export class Writer {
   /** Like `begin`, for a command whose writes `replay` repeats. */
   record(app: DeclaredApp, environment: Environment, mayRepeat: boolean): RecordedTransaction {
     const recording = new Recording(this.#functions);
-    const call: Call = { mode: 'write', environment, recording };
+    const call: Call = { mode: 'write', environment, recording, unrunWrites: new Map() };
     return Object.assign(this.#begin(app, call, mayRepeat), {
       recorded: () => {
         if (call.failure !== undefined) throw call.failure;
@@ -193,6 +194,7 @@ export class Writer {
     return {
       state,
       commit: () => {
+        checkWritesHaveRun(call);
         if (this.#hasVirtualTables) this.#flush();
         this.#checkRowids(this.#virtualRows);
         if (this.#largeRowChecks.some((sql) => this.#database.prepare(sql).get() !== undefined))
@@ -220,8 +222,9 @@ export class Writer {
   /**
    * Begins a transaction, and leaves it open.
    * @param isNew whether the database is empty, and first gets the schema of the first step.
+   * @param isTrial whether no entry stores this upgrade yet, so that new rules may refuse it.
    */
-  migrate(steps: readonly MigrationStep[], environment: Environment, isNew: boolean): void {
+  migrate(steps: readonly MigrationStep[], environment: Environment, isNew: boolean, isTrial = false): void {
     const { connection } = this;
     // A wrapper is made outside of any call after a restart, so one that runs SQL has to fail now.
     for (const { app } of steps) this.stateOf(app);
@@ -231,6 +234,7 @@ export class Writer {
         runDeclared(connection, declarationOf(app), declared ?? [], (sql) => this.#database.exec(sql));
         run(this.stateOf(app));
         if (call.failure !== undefined) throw call.failure;
+        if (isTrial) checkWritesHaveRun(call);
         this.#checkOutline(app, environment);
       }
       if (call.hasWritten !== true) return;
@@ -276,7 +280,7 @@ export class Writer {
     this.releaseSchema();
     this.connection.exec('PRAGMA foreign_keys = OFF');
     this.open();
-    const call = this.#enter({ mode: 'schema', environment, recording });
+    const call = this.#enter({ mode: 'schema', environment, recording, unrunWrites: new Map() });
     try {
       work(call);
     } catch (error) {
@@ -305,7 +309,7 @@ export class Writer {
 
   /** The first argument of the app's functions. */
   stateOf(app: DeclaredApp): object {
-    const state = this.#states.get(app) ?? declarationOf(app).wrap?.(this.#database) ?? this.#database;
+    const state = this.#states.get(app) ?? trackWrites(declarationOf(app).wrap?.(this.#database) ?? this.#database);
     this.#states.set(app, state);
     return state;
   }

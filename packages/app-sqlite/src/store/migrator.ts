@@ -81,7 +81,7 @@ export class Migrator {
     if (isTrial)
       for (const { app, changes } of steps.slice(isNew ? 1 : 0)) if (changes === undefined) checkNoneIsSkipped(app);
     try {
-      this.#change((writer) => writer.migrate(steps, environment, isNew), isTrial);
+      this.#change((writer) => writer.migrate(steps, environment, isNew, isTrial), isTrial);
     } catch (error) {
       throw withDiskAdvice(error, isTrial);
     }

@@ -45,8 +45,8 @@ type Method<Input, Options, Result> = undefined extends Input
  *   retry later.
  * - `INVALID_INPUT`: The schema has refused the input, has thrown, or is asynchronous.
  * - `INVALID_VALUE`, `INVALID_KEY`: A value or the key of a row cannot be stored. The message says which.
- * - `ASYNC_FUNCTION`: The function has returned a promise or a statement that has not run, or a migration has created a
- *   promise.
+ * - `ASYNC_FUNCTION`: The function has returned a promise, or has built a statement without running it, or a migration
+ *   has created a promise.
  * - `VERSION_PENDING`: The call has timed out while it waited for a deploy. Finish the deploy, and retry.
  * - `CHANGES_TOO_LARGE`: The changes and the result of the command exceed one entry of the log. Split the work over
  *   several commands, or do it in a migration.

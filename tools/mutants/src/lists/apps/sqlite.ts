@@ -13,6 +13,13 @@ export const SQLITE: readonly Mutant[] = [
     'let isKept = true;',
   ),
   one(
+    'sqlite-a-write-that-has-not-run-is-acknowledged',
+    'a command is atomic',
+    'sql/unrun-writes',
+    'writes.set(write, kind);',
+    'void kind;',
+  ),
+  one(
     'sqlite-a-failure-without-a-savepoint-stays',
     'a command is atomic',
     'sql/writer',
