@@ -56,7 +56,6 @@ export function sqlite(schema: unknown, wrap?: unknown): SqliteState<object> {
     schema: steps.flatMap(({ statements }) => statements).join(';\n'),
     history: form === 'folder' ? (schema as Migrations) : undefined,
     migrations: written.map(({ name, statements }) => ({ name, checksum: fingerprintsOf(statements).at(-1) })),
-    warnings: (form === 'folder' && (schema as Migrations).warnings) || [],
     indexOnly: new Set(steps.filter(isIndexOnly).map(({ name }) => name)),
     wrap: wrap as SqliteDeclaration['wrap'],
     fingerprint: fingerprints.at(-1) as string,

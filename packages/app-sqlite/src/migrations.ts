@@ -18,15 +18,14 @@ export interface MigrationsOptions {
 export interface Migrations extends MigrationsOptions {
   /** The oldest first. */
   readonly files: readonly { readonly name: string; readonly sql: string }[];
-  /** @internal Set if the folder has SQL that never runs. */
-  readonly warnings?: readonly string[];
 }
 
 /**
  * Reads the folder that `drizzle-kit generate` writes, as the schema for `sqlite`. A new cluster runs all migrations,
  * and a deploy runs those that the data has not had.
  * @param folder a path or a file URL.
- * @throws {InvalidArgumentError} if the folder cannot be read, or `last` does not name one migration.
+ * @throws {InvalidArgumentError} if the folder cannot be read, has a `.sql` file that is no migration, or `last` does
+ * not name one migration.
  */
 export function migrations(folder: string | URL, options: MigrationsOptions = {}): Migrations {
   checkOptionNames('migrations', options, { last: true }, { only: true });
@@ -39,9 +38,11 @@ export function migrations(folder: string | URL, options: MigrationsOptions = {}
     if (names.length === 0) throw new Error('there are none');
     const count = last === undefined ? names.length : positionOf(last, names) + 1;
     const read = files.slice(0, count).map(([name, file]) => ({ name, sql: readText(file) }));
-    const warnings = unlistedFiles(root, files).map((file) => unlistedWarning(root, file));
-    return { last, files: read, ...(warnings.length > 0 && { warnings }) };
+    const unlisted = unlistedFiles(root, files);
+    if (unlisted.length > 0) throw unlistedError(root, unlisted);
+    return { last, files: read };
   } catch (error) {
+    if (error instanceof InvalidArgumentError) throw error;
     throw new InvalidArgumentError(
       `cannot read the migrations in ${String(folder)} (${errorMessage(error)}): ` +
         'pass the folder that "drizzle-kit generate" writes, and deploy it with the program',
@@ -72,11 +73,11 @@ function unlistedFiles(root: string, listed: ReturnType<typeof listFiles>): stri
     .filter((file) => !known.has(file) && existsSync(file));
 }
 
-function unlistedWarning(root: string, file: string): string {
+function unlistedError(root: string, files: readonly string[]): InvalidArgumentError {
   const reason = existsSync(journalOf(root)) ? 'meta/_journal.json does not list it' : 'it has no folder of its own';
-  return (
-    `${file} never runs, because ${reason}: move its SQL into a new migration from ` +
-    '"drizzle-kit generate --custom", or delete it'
+  return new InvalidArgumentError(
+    `${files.map((file) => `${file} would never run, because ${reason}`).join('; ')}: if it is needed, put its SQL ` +
+      'into a new migration from "drizzle-kit generate --custom". Then move the file out of the folder',
   );
 }
 

@@ -57,24 +57,17 @@ describe('a folder of migrations', () => {
     ['0.31', '20300101000000_lost/migration.sql', 'meta/_journal.json does not list it'],
     ['1.0', '0001_lost.sql', 'it has no folder of its own'],
   ] as const)
-    it(`warns of ${name} in the layout of ${layout}, in the log and on the console of a test`, async () => {
+    it(`refuses ${name} in the layout of ${layout}`, () => {
       const folder = writeMigrations(path.join(root, 'drizzle'), FILES, layout);
-      const [lines, printed]: [string[], string[]] = [[], []];
-      const { warn } = console;
-      console.warn = (line: string) => printed.push(line);
-      try {
-        await using cluster = await testCluster(first(folder, '0000'), { ...OPTIONS, log: (line) => lines.push(line) });
-        expect([...lines, ...printed].join()).not.to.include('never runs');
-        mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-        writeFileSync(path.join(folder, name), 'DROP TABLE seats');
-        await cluster.deploy(first(folder));
-      } finally {
-        console.warn = warn;
-      }
-      const warning = `${path.join(folder, name)} never runs, because ${reason}: move its SQL`;
-      expect(lines.join()).to.include(warning);
-      expect(printed).to.have.length(1);
-      expect(printed[0]).to.include(warning);
+      const file = path.join(folder, name);
+      mkdirSync(path.dirname(file), { recursive: true });
+      writeFileSync(file, 'DROP TABLE seats');
+      for (const last of [undefined, '0000'])
+        expect(() => migrations(folder, { last }))
+          .to.throw(`${file} would never run, because ${reason}: if it is needed`)
+          .with.property('code', 'INVALID_ARGUMENT');
+      rmSync(file);
+      expect(migrations(folder).files).to.have.length(3);
     });
 
   const SOLD =

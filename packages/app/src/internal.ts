@@ -75,7 +75,7 @@ export type {
 export { DATABASE, type Meta } from './machine/snapshot.js';
 export { isTask, type TaskRecord, Tasks } from './machine/tasks.js';
 export { checkMigrationOrder } from './declared-migrations.js';
-export { hasDatabase, SCHEMA_FIELD, schemaWarnings, type SqlStep } from './state/database.js';
+export { hasDatabase, SCHEMA_FIELD, type SqlStep } from './state/database.js';
 export { textsOf } from './state/tree.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';

@@ -22,8 +22,6 @@ export interface DatabaseSchema {
   readonly fingerprint: string;
   /** The parts of the schema, in the order in which a new cluster runs them. */
   readonly migrations: readonly MigrationRecord[];
-  /** Likely mistakes in the declaration. Each says what to do. */
-  readonly warnings: readonly string[];
   /** The names of the migrations that do nothing but create or drop indexes. Queries need not wait for them. */
   readonly indexOnly: ReadonlySet<string>;
   /**
@@ -40,11 +38,6 @@ export function hasDatabase<A extends { readonly state: object }>(
   app: A,
 ): app is A & { readonly state: { readonly database: DatabaseSchema } } {
   return 'database' in app.state;
-}
-
-/** See `DatabaseSchema.warnings`. */
-export function schemaWarnings(app: { readonly state: object }): readonly string[] {
-  return hasDatabase(app) ? app.state.database.warnings : [];
 }
 
 /** The errors of statements that violate NOT NULL or the type of a column. Their code is that of any constraint. */

@@ -6,13 +6,11 @@ import {
   type MigrationReport,
   type Request,
   type Replica,
-  schemaWarnings,
   versionOf,
   WatchCheck,
   Workers,
 } from '@lolraft/app/internal';
 import { ClosedError, InvalidArgumentError } from '@lolraft/raft-core';
-import { warnOnce } from '@lolraft/raft-core/internal';
 import { withoutClass } from '../dev/without-class.js';
 import { AppTestClock, EventLoop, realTimers } from './clocks.js';
 import { AppTestError } from './errors.js';
@@ -230,8 +228,6 @@ export class Cluster {
   #factory(app: DeclaredApp, workers: Workers): () => Instance {
     const { seed, log, sqlite } = this.#settings;
     const { calls } = this.#trial;
-    // By default, the lines of `log` are dropped.
-    for (const warning of schemaWarnings(app)) warnOnce(warning);
     return () => new Instance(app, { clock: this.clock, workers, seed, log, calls, sqlite, isSharded: this.isSharded });
   }
 
