@@ -5,7 +5,7 @@ import { expect } from 'chai';
 import { connect } from 'lolraft';
 import { changesApp, numbers, ROWS, sqlApp } from './support/app.js';
 import { BINDING } from './support/binding.js';
-import { Cluster } from './support/cluster.js';
+import { Cluster, raftctl } from './support/cluster.js';
 import { createFile } from './support/plain.js';
 
 const UNSHARE = ['unshare', '--map-root-user', '--mount'] as const;
@@ -30,7 +30,7 @@ describe('a node on a read-only root file system', function () {
     if (spawnSync(UNSHARE[0], [...UNSHARE.slice(1), 'true']).status !== 0) this.skip();
   });
 
-  it('keeps the temporary files of SQLite in its folder, also after a restart and in a thread', async () => {
+  it('keeps the temporary files of SQLite in its folder, also after a restart, in a thread and in a child', async () => {
     await using cluster = await Cluster.of(1);
     const migrations = { '0000_rows': ROWS };
     const command = readOnlyNode(cluster.path('n1'));
@@ -44,6 +44,8 @@ describe('a node on a read-only root file system', function () {
       // Its statement journal exceeds what SQLite keeps in memory.
       expect((await client.commands.run("UPDATE t SET v = 'y' || v")).changes).to.equal(300 * start);
       expect(await client.queries.inWorker(SORT)).to.deep.equal([[3_000]]);
+      const flags = ['--endpoints', Object.values(cluster.members).join(), '--timeout', '60s'];
+      expect(JSON.stringify(await raftctl('app', 'sql', SORT, ...flags))).to.include('3000');
       await cluster.stop('n1');
     }
   });

@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { type ChildProcess, spawnSync } from 'node:child_process';
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { writeFileSync } from 'node:fs';
 import { asReleased } from '@lolraft/app/internal';
 import { type Database, sqlite } from '@lolraft/app-sqlite';
@@ -84,6 +85,8 @@ describe('raftctl app sql', function () {
     const endless = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT zeroblob(999) FROM n';
     for (const [sql, reason] of [
       [endless, 'add a LIMIT'],
+      ['SELECT zeroblob(3000000)', 'above 2 MiB'],
+      [`SELECT length(group_concat(hex(x))) FROM (${endless.replace('(999)', '(999) x')})`, 'MiB of memory'],
       ['DELETE FROM users', 'pass --write'],
       ['SELECT 1; DELETE FROM users', 'one statement'],
       ['DROP TABLE users', 'migration'],
@@ -112,6 +115,24 @@ describe('raftctl app sql', function () {
       delete env['WATCH_REPORT_DEPENDENCIES'];
       env['NODE_OPTIONS'] = options;
     }
+  });
+
+  it('does not repeat a read whose child process has ended', async () => {
+    await startNodes(1);
+    await raftctl(['app', 'command', 'signUp', '"cy"']);
+    let children = 0;
+    const endChild = (message: unknown): void => {
+      const child = (message as { process: ChildProcess }).process;
+      children++;
+      child.once('spawn', () => child.kill('SIGKILL'));
+    };
+    subscribe('child_process', endChild);
+    try {
+      expect((await read('SELECT 1', '--timeout', '20s')).err).to.include('cannot read its database');
+    } finally {
+      unsubscribe('child_process', endChild);
+    }
+    expect(children).to.equal(1);
   });
 
   it('cancels an endless read at its timeout, and for an erasure', async () => {

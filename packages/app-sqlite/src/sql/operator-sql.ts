@@ -19,9 +19,6 @@ import { checkStatement } from './statement-rules.js';
 import { splitStatements, tokenize, unquote } from './tokens.js';
 import { bind, toRow } from './values.js';
 
-/** @limit Bytes of the rows that one `raftctl app sql` reads. Each value counts as 8 more. */
-const MAX_RESULT_BYTES = 2 * 1024 * 1024;
-const CELL_BYTES = 8;
 /** @limit Words, values and signs in the SQL of one `raftctl app sql`. No time limit interrupts their parsing. */
 const MAX_TOKENS = 40_000;
 
@@ -88,13 +85,7 @@ export async function select(
   if (kind === 'schema') throw refused('a change of the schema', 'deploy a migration');
   if (kind === 'write') throw refused('a write', 'pass --write');
   const columns = columnsOf(connection, sql);
-  let bytes = 0;
-  const shape = (row: SqlValue[]): unknown => {
-    for (const value of row) bytes += CELL_BYTES + lengthOf(value);
-    if (bytes <= MAX_RESULT_BYTES) return toRow(row, undefined);
-    query.abort(refused('a result above 2 MiB', 'add a LIMIT, or query a file of "raftctl app export"'));
-    return undefined;
-  };
+  const shape = (row: SqlValue[]): unknown => toRow(row, undefined);
   return { columns, rows: (await read(sql, bind(parameters, []), now, query, undefined, shape)) as SqlValue[][] };
 }
 
@@ -107,8 +98,4 @@ function columnsOf(connection: Connection, sql: string): string[] {
   } catch (error) {
     throw asAppError(error) ?? error;
   }
-}
-
-function lengthOf(value: SqlValue): number {
-  return typeof value === 'string' || value instanceof Uint8Array ? value.length : 0;
 }

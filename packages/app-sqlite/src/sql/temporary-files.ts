@@ -27,6 +27,12 @@ export function ensureTemporaryFolder(module: string, folder: string): void {
   }
 }
 
+/** The variables that give a child process the folder of `ensureTemporaryFolder`, if the binding has got one. */
+export function temporaryFolderEnv(module: string): NodeJS.ProcessEnv {
+  const folder = folders.get(module);
+  return folder === undefined ? {} : { SQLITE_TMPDIR: folder };
+}
+
 function hasTemporaryFolder(connection: Connection): boolean {
   try {
     connection.exec(PROBE);

@@ -18,6 +18,10 @@ import { replayMigrations } from '../sql/replay.js';
 
 /** Milliseconds for which the rows of one page are read. The main thread needs about as long to receive them. */
 const PAGE_TIME = 10;
+/** What each value counts towards `maxBytes`, besides its length. */
+const CELL_BYTES = 8;
+/** Characters of an error's message. SQLite may quote a value of any size. */
+const MAX_MESSAGE = 2_000;
 
 const { module, file, access, aborted } = workerData as ThreadData;
 
@@ -29,7 +33,9 @@ function refused(what: string, reason: string): Error {
 let connection: Connection | undefined;
 let functions: Functions | undefined;
 /** The statement that has further rows. */
-let cursor: { readonly sql: string; readonly rows: Iterator<SqlValue[]> } | undefined;
+let cursor:
+  | { readonly sql: string; readonly rows: Iterator<SqlValue[]>; readonly maxBytes: number | undefined; bytes: number }
+  | undefined;
 
 function open(): [Connection, Functions] {
   if (connection !== undefined && functions !== undefined) return [connection, functions];
@@ -46,11 +52,11 @@ function close(): void {
   connection = functions = undefined;
 }
 
-function run({ sql, values, now, inPages }: ThreadRequest): Page {
+function run({ sql, values, now, inPages, maxBytes }: ThreadRequest): Page {
   const [connection, functions] = open();
   functions.use({ now });
   if (inPages === true) {
-    cursor = { sql, rows: functions.prepare(sql).iterate(...values) };
+    cursor = { sql, rows: functions.prepare(sql).iterate(...values), maxBytes, bytes: 0 };
     return readPage({ page: 'next' });
   }
   if (sql !== 'BEGIN' && sql !== 'COMMIT') return { rows: functions.prepare(sql).all(...values) };
@@ -67,6 +73,7 @@ function readPage({ page }: PageRequest): Page {
     if (page === 'next')
       hasMore = withRankErrorCode(open()[0], sql, () => {
         for (let row = source.next(); row.done !== true; row = source.next()) {
+          countBytes(row.value);
           rows.push(row.value);
           if (performance.now() >= end) return true;
         }
@@ -79,6 +86,18 @@ function readPage({ page }: PageRequest): Page {
       source.return?.();
     }
   }
+}
+
+/** Throws before a row above the limit is sent, because its receiver would have to hold all of it. */
+function countBytes(row: readonly SqlValue[]): void {
+  if (cursor?.maxBytes === undefined) return;
+  for (const value of row)
+    cursor.bytes += CELL_BYTES + (typeof value === 'string' || value instanceof Uint8Array ? value.length : 0);
+  if (cursor.bytes > cursor.maxBytes)
+    throw refused(
+      `a result above ${cursor.maxBytes / 2 ** 20} MiB`,
+      'add a LIMIT, or query a file of "raftctl app export"',
+    );
 }
 
 function throwIfAborted(): void {
@@ -124,7 +143,9 @@ async function respond(request: Request): Promise<ThreadResponse> {
   } catch (error) {
     if (access === 'write') close();
     const { message, appCode, code, errcode, refused } = error as ThreadError;
-    return { message, appCode, code, errcode, refused, isTimed: functions?.isTimed };
+    // The message of a migration lists all of its problems.
+    const text = access === 'read' ? message.slice(0, MAX_MESSAGE) : message;
+    return { message: text, appCode, code, errcode, refused, isTimed: functions?.isTimed };
   } finally {
     if (cursor === undefined && connection?.inTransaction === false) close();
   }

@@ -25,6 +25,8 @@ export interface ThreadRequest {
   readonly now: number;
   /** If set, the response may have only the first rows: see `Thread.hasMore`. */
   readonly inPages?: true;
+  /** With `inPages`: the thread refuses a result that has more bytes in all pages together. */
+  readonly maxBytes?: number;
 }
 
 export interface PageRequest {

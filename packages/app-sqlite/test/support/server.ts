@@ -9,7 +9,7 @@ const { migrations, isReleased, ...options } = JSON.parse(process.argv[2] ?? '')
   readonly isReleased: boolean;
 };
 const app = migrations === undefined ? sqlApp(ROWS) : changesApp(migrations);
-const node = await start({ ...options, app: isReleased ? asReleased(app) : app });
+const node = await start({ ...options, allowSql: true, app: isReleased ? asReleased(app) : app });
 console.log('started');
 setInterval(() => {
   if (!node.health().live) console.log('not live');

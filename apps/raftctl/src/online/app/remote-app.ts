@@ -80,7 +80,9 @@ export class RemoteApp implements AsyncDisposable {
   /** @throws {RaftError} */
   async readSql(sql: string): Promise<SqlRows> {
     const { client, connection } = this.#sqlCall();
-    return decode(await inspect(client, 'Select', { group: connection.group, sql }, LEADER)) as SqlRows;
+    // A read that has ended one node, or its child process, would do the same to the next leader.
+    const once = { ...LEADER, idempotent: false };
+    return decode(await inspect(client, 'Select', { group: connection.group, sql }, once)) as SqlRows;
   }
 
   /** The client's session applies it once, however often it is sent. @throws {RaftError} */
