@@ -44,7 +44,7 @@ const USES: Record<string, Work> = {
   'a transaction': (db) => db.transaction((tx) => tx.delete(t).run()),
   'a builder without values': (db) => db.insert(t),
   'a transaction that has failed': (db) =>
-    expect(() => db.transaction((tx) => void [tx.delete(t), tx.rollback()])).to.throw('Rollback'),
+    expect(() => db.transaction((tx) => [tx.delete(t), tx.rollback()])).to.throw('Rollback'),
 };
 
 function appOf(work: Work) {
@@ -52,7 +52,10 @@ function appOf(work: Work) {
     name: 'a',
     state,
     commands: {
-      go: (db) => void [db.insert(t).values({ n: 1 }).run(), work(db)],
+      go: (db) => {
+        db.insert(t).values({ n: 1 }).run();
+        work(db);
+      },
       alone: (db) => void work(db),
       rows: (db) => db.select().from(t).all(),
     },
