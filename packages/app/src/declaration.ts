@@ -203,7 +203,11 @@ type RowMigrations<S> = [S] extends [infer T]
  */
 export type Migration<S> =
   | WithDefaultParameters<[state: S & Record<string, unknown>, context: MigrationContext]>
-  | { readonly rows: RowMigrations<S> };
+  | {
+      readonly rows: RowMigrations<S>;
+      /** The properties that rows may lose, such as `'users.email'`, or `'users.*'` for all. Any other loss fails. */
+      readonly drops?: readonly string[];
+    };
 
 /**
  * Milliseconds of processor time after which a call fails with `TIME_LIMIT_EXCEEDED`, or `Infinity`. `defineApp` also

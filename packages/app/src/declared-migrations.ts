@@ -9,6 +9,8 @@ import { hasDatabase, type MigrationRecord } from './state/database.js';
 export interface NamedMigration extends MigrationRecord {
   readonly change?: (state: unknown, context: MigrationContext) => unknown;
   readonly rows?: Readonly<Record<string, (row: never, key: never) => unknown>>;
+  /** The properties that `rows` may lose, as `TABLE.PROPERTY` or `TABLE.*`. No checksum includes them. */
+  readonly drops?: readonly string[];
 }
 
 /** @limit Named migrations of one app. */
@@ -65,11 +67,21 @@ export function checkMigrationOrder(names: readonly string[]): void {
 
 function readMigration([name, value]: [string, unknown]): NamedMigration {
   if (isKind(value, 'Function') || isKind(value, 'GeneratorFunction')) return { name, change: value as () => unknown };
-  const rows = isPlainObject(value) && Object.keys(value).length === 1 ? value.rows : undefined;
-  if (isPlainObject(rows) && Object.values(rows).every((each) => isKind(each, 'Function')))
-    return { name, rows: { ...(rows as NamedMigration['rows']) } };
+  const { rows, drops = [], ...others } = isPlainObject(value) ? value : {};
+  const hasRows = isPlainObject(rows) && Object.values(rows).every((each) => isKind(each, 'Function'));
+  if (hasRows && Object.keys(others).length === 0)
+    return { name, rows: { ...(rows as NamedMigration['rows']) }, drops: readDrops(name, drops, Object.keys(rows)) };
   throw new InvalidArgumentError(
     `migrations.${name} must be a synchronous function of the state, or { rows: { TABLE: (row) => newRow } }`,
+  );
+}
+
+function readDrops(name: string, drops: unknown, tables: readonly string[]): string[] {
+  const isPath = (path: unknown): path is string =>
+    typeof path === 'string' && tables.some((table) => path.startsWith(`${table}.`));
+  if (Array.isArray(drops) && drops.every(isPath)) return [...drops];
+  throw new InvalidArgumentError(
+    `migrations.${name}.drops must list properties of the tables in its rows, such as ['${tables[0] ?? 'TABLE'}.email']`,
   );
 }
 

@@ -41,6 +41,8 @@ describe('defineApp', () => {
     [{ migrations: { a: async () => 1 } }, 'migrations.a must be a synchronous function'],
     [{ migrations: { b: 'DROP TABLE t' } }, 'migrations.b must be'],
     [{ migrations: { c: { rows: { t: 1 } } } }, 'migrations.c must be'],
+    [{ migrations: { e: { rows: { t: step }, drops: ['email'] } } }, 'migrations.e.drops must list'],
+    [{ migrations: { f: { rows: { t: step }, drops: 't.email' } } }, 'migrations.f.drops must list'],
     [{ migrations: { d: { rows: {}, state: step } } }, 'migrations.d must be'],
     [{ migrations: { step, 2: step } }, 'lists the migration 2 first'],
     [{ migrations: { '': step } }, 'another name'],

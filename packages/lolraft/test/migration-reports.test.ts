@@ -42,6 +42,7 @@ describe('the report of a deploy', function () {
       build({
         reshape: {
           rows: { users: ({ name, cents, at }: Row) => ({ at, cents: Number(cents) * 100, label: name }) },
+          drops: ['users.name'],
         },
         copy: (s) => (s.users = new Table(s.users)),
         rest(s) {
@@ -112,15 +113,13 @@ describe('the report of a deploy', function () {
     const warnings = await printed(() => cluster.deploy(build({ summary })));
     expect(warnings).to.have.length(1);
     expect(warnings[0]).to.include('check the migration summary: it returns a value of the kind Object');
-    const app = build({ summary, idle() {}, unwrap: { rows: { users: (row: Row) => row['at'] } } });
+    const app = build({ summary, idle() {}, unwrap: { rows: { users: (row: Row) => row['at'] }, drops: ['users.*'] } });
     expect(await printed(() => cluster.deploy(app, { print: true, rolling: false }))).to.deep.equal([
       'migration idle: 0 ms',
       '  no changes',
       'migration unwrap: 0 ms',
       '  table users changed (rows: 3 changed)',
       ...['at', 'cents', 'name'].map((name) => `  property users.${name} removed in 3 rows`),
-      'lolraft: check the migration unwrap: it replaces a row of users by a value of the kind Date. ' +
-        'If that is not intended, return the new row',
     ]);
     await failure(cluster.deploy(app, { print: 'yes' as never }), InvalidArgumentError);
   });

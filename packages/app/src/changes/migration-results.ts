@@ -1,13 +1,13 @@
-// Checks what a named migration in memory returns. An arrow function returns its last expression also by accident, so
-// a result is refused only if data would be lost. If a mistake and an intent look alike, there is a warning instead.
+// Checks what a named migration in memory returns. An arrow function returns its last expression also by accident.
 //
 // 1. A function changes the state in place, and its result is dropped. It fails if that is a new state, and gets a
 //    warning if it is a function, or any other object that the state does not hold.
-// 2. A row function returns the new row. An accident gives a primitive, a part of the row, or a new array as from `map`
-//    or `splice`, but no other new object. Such a result fails if it is the part that the function has assigned, or if
-//    it has another kind than the row that the function has changed. Any other result gets a warning if it has
-//    another kind without wrapping the row, is a part of the row, or has lost a change or all properties of the row.
+// 2. A row function returns the new row. It fails if that lacks a property of the old one, unless `drops` names it.
+// 3. A row function that changes its row returns that row or a copy, whatever `drops` says. This also protects the
+//    rows without properties, such as arrays.
+// A result that holds the row itself has all that the row has.
 import { isDeepStrictEqual, types } from 'node:util';
+import type { NamedMigration } from '../declared-migrations.js';
 import { invalidValue } from '../errors.js';
 import { isPlainObject, type Owners } from '../state/check-value.js';
 import type { FieldValues } from '../state/fields.js';
@@ -16,10 +16,16 @@ import { encodeRow } from '../state/row-codec.js';
 import { Table } from '../state/table.js';
 import type { RowTree } from '../state/tree.js';
 
-/** Gets a sentence that quotes no data, once for each row that it concerns. */
-export type Warn = (warning: string) => void;
+/** What the runs of one migration have found. On shards, it runs once for each key. */
+export class Findings {
+  /** Sentences that quote no data. */
+  readonly warnings = new Set<string>();
+  /** By table: the properties that rows have lost against rule 2, up to one more than `MAX_LISTED`. */
+  readonly lost = new Map<string, Set<string>>();
+}
 
-const ADVICE = 'return the new row. If that is the new row, compute it without a change of the old one';
+/** A row may be a dictionary, with any number of properties. */
+const MAX_LISTED = 30;
 
 type RowFunction = (row: never, key: never) => unknown;
 
@@ -36,13 +42,13 @@ export interface FunctionRun {
 }
 
 /** Rule 1. @throws {AppError} `INVALID_VALUE` */
-export function checkFunctionResult(result: unknown, run: FunctionRun, warn: Warn): void {
+export function checkFunctionResult(result: unknown, run: FunctionRun, { warnings }: Findings): void {
   const { state, owners } = run;
   if (!isObject(result) && typeof result !== 'function') return;
   if (result === state || owners.has(result) || Object.values(state).includes(result)) return;
   if (isPlainObject(result) && isNewState(result, run))
     throw invalidValue('it returned a new state, which would be dropped: change the state in place');
-  warn(
+  warnings.add(
     `it returns a value of the kind ${kindOf(result)} that is no part of the state, and is dropped. ` +
       'Change the state in place, and return nothing',
   );
@@ -66,50 +72,60 @@ function isNewState(result: FieldValues, { state, hasChanged, oldNames, initial 
 }
 
 /**
- * Rule 2. The function that it returns throws the `AppError` `INVALID_VALUE`.
+ * Rules 2 and 3. The function that it returns throws the `AppError` `INVALID_VALUE` for rule 3. Rows may have different
+ * properties, so it only collects their losses for `lossOf`.
  * @param tree has the stored form of each row until its function has returned.
  */
-export function checkedRowFunction(change: RowFunction, table: string, tree: RowTree, warn: Warn): RowFunction {
+export function checkedRowFunction(
+  { rows = {}, drops = [] }: NamedMigration,
+  table: string,
+  tree: RowTree,
+  { lost }: Findings,
+): RowFunction {
+  const change = rows[table] as RowFunction;
+  const dropped = new Set(drops);
   const isUnchanged = (row: unknown, key: Key): boolean => {
     const text = tree.get(encodeKey(key))?.text;
     return encodeRow(row, () => 'its row', undefined, text) === text;
   };
   return (row: unknown, key: Key) => {
     const oldParts = objectsIn(row);
-    const oldNames = isPlainObject(row) ? Object.keys(row) : [];
+    const oldNames = isPlainObject(row) ? Object.keys(row).filter((name) => row[name] !== undefined) : [];
     const result = change(row as never, key as never);
     // `mapRows` refuses `undefined`.
-    if (result === row || result === undefined) return result;
-    const isOtherKind = kindOf(result) !== kindOf(row);
-    const wasPart = isObject(result) && oldParts.has(result);
-    const isAssigned = isObject(result) && !wasPart && objectsIn(row).has(result);
-    const replaces = (what: string): unknown => {
-      warn(`it replaces a row of ${table} by ${what}. If that is not intended, return the new row`);
-      return result;
-    };
-    if (isObject(result) && !wasPart && !isAssigned) {
-      if (isOtherKind && contains(result, row)) return result;
-      if (isPatch(result, oldNames)) return replaces('an object without any of its properties');
-      if (!Array.isArray(result)) return isOtherKind ? replaces(`a value of the kind ${kindOf(result)}`) : result;
-      if (!isOtherKind)
-        return isUnchanged(row, key) || isDeepStrictEqual(result, row) ? result : replaces('another array');
-    } else if (!isObject(result) && !isOtherKind) return result;
-    const what = isOtherKind ? `a value of the kind ${kindOf(result)}` : 'a part of it';
-    if (isAssigned || (isOtherKind && !isUnchanged(row, key)))
-      throw invalidValue(`it changed the row, and returned ${what}, which would replace it: ${ADVICE}`);
-    return replaces(what);
+    if (result === undefined || !isObject(row)) return result;
+    const isPart = result !== row && objectsIn(row).has(result);
+    const isCopy = result === row || (isPlainObject(row) ? isPlainObject(result) : isDeepStrictEqual(result, row));
+    const holdsRow = (): boolean => objectsIn(result).has(row);
+    if (isPart ? !oldParts.has(result) || !isUnchanged(row, key) : !isCopy && !holdsRow() && !isUnchanged(row, key))
+      throw invalidValue(
+        'it changed the row, and returned another value, which would replace it: return the new row. ' +
+          'If that is the new row, compute it without a change of the old one',
+      );
+    for (const name of oldNames) {
+      if (has(result, name) || dropped.has(`${table}.${name}`) || dropped.has(`${table}.*`)) continue;
+      const names = lost.get(table) ?? new Set();
+      if (names.size <= MAX_LISTED && !(has(row, name) && holdsRow())) lost.set(table, names.add(name));
+    }
+    return result;
   };
 }
 
-/** A wrapper around the row loses nothing. */
-function contains(result: object, row: unknown): boolean {
-  return [...objectsIn(result)].some((object) => [...partsOf(object)].includes(row));
+/** Why a migration that has run on all rows breaks rule 2. */
+export function lossOf({ drops = [] }: NamedMigration, { lost }: Findings): string | undefined {
+  const paths = [...lost].flatMap(([table, names]) =>
+    (names.size > MAX_LISTED ? ['*'] : [...names].sort()).map((name) => `${table}.${name}`),
+  );
+  if (paths.length === 0) return undefined;
+  const list = [...drops, ...paths].map((path) => JSON.stringify(path)).join(', ');
+  return (
+    `rows would lose ${paths.join(', ')}: return the new row with all its properties, as in (row) => ({ ...row }). ` +
+    `If the loss is intended, write drops: [${list}] beside rows`
+  );
 }
 
-/** Whether the result looks like only the new properties of a row, such as `{ role: 'user' }`. */
-function isPatch(result: object, oldNames: readonly string[]): boolean {
-  if (!isPlainObject(result) || oldNames.some((name) => Object.hasOwn(result, name))) return false;
-  return oldNames.length > Object.keys(result).length;
+function has(value: unknown, name: string): boolean {
+  return isPlainObject(value) && Object.hasOwn(value, name);
 }
 
 function isObject(value: unknown): value is object {

@@ -13,7 +13,7 @@ import { mapRows } from '../state/rows.js';
 import { cloneState, digestOf, storeChanges, type StoredState } from '../state/stored-state.js';
 import { Transaction } from '../state/transaction.js';
 import type { MigrationLine } from './migration-log.js';
-import { checkedRowFunction, checkFunctionResult, type FunctionRun, type Warn } from './migration-results.js';
+import { checkedRowFunction, checkFunctionResult, type Findings, type FunctionRun } from './migration-results.js';
 import { missingFields } from './plan.js';
 import { encodeState } from './state-codec.js';
 
@@ -41,34 +41,36 @@ export class Recorder {
   }
 }
 
-/** Returns the warnings. @throws {AppError} `MIGRATION_FAILED` */
+/** @throws {AppError} `MIGRATION_FAILED` */
 export function* runMigration(
-  { name, change, rows = {} }: NamedMigration,
+  migration: NamedMigration,
   recorder: Recorder,
   context: MigrationContext,
   { app, manifest }: Version,
-): Stepwise<string[]> {
-  const warnings = new Set<string>();
-  const warn: Warn = (warning) => void warnings.add(warning);
+  findings: Findings,
+): Stepwise<void> {
+  const { name, change, rows = {} } = migration;
   try {
-    for (const [table, changeRow] of Object.entries(rows)) {
+    for (const table of Object.keys(rows)) {
       const tree = recorder.state.tables.get(table);
       if (tree === undefined) throw invalidValue(`the state has no Table ${table}`);
-      const checked = checkedRowFunction(changeRow, table, tree, warn);
+      const checked = checkedRowFunction(migration, table, tree, findings);
       yield* recorder.store(mapRows('its function', table, tree, checked, encodeRow));
     }
     if (change !== undefined) {
       const { result, ...rest } = yield* runFunction(name, (state) => change(state, context), recorder);
-      checkFunctionResult(result, { ...rest, initial: () => app.state() }, warn);
+      checkFunctionResult(result, { ...rest, initial: () => app.state() }, findings);
     }
-    return [...warnings];
   } catch (cause) {
     // The development mode creates such fields by itself, so the migration may have worked there.
     const missing = missingFields(manifest, undefined, recorder.state).join(', ');
     const hint = missing && ` (new in state(), and missing until a migration creates it: ${missing})`;
-    const error = new AppError('MIGRATION_FAILED', `the migration ${name} has failed: ${errorMessage(cause)}${hint}`);
-    throw Object.assign(error, { cause });
+    throw Object.assign(migrationFailed(name, errorMessage(cause) + hint), { cause });
   }
+}
+
+export function migrationFailed(name: string, reason: string): AppError {
+  return new AppError('MIGRATION_FAILED', `the migration ${name} has failed: ${reason}`);
 }
 
 function* runFunction(

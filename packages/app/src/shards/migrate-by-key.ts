@@ -1,6 +1,7 @@
 // A named migration on shards. Its result must not depend on which keys a group has. So it runs once without rows,
 // which gives the tables, and then once for each shard key, with only the rows and tasks of that key.
 import type { Stepwise } from '@lolraft/raft-core/internal';
+import type { Findings } from '../changes/migration-results.js';
 import { Recorder, runMigration } from '../changes/run-migration.js';
 import type { NamedMigration } from '../declared-migrations.js';
 import type { Version } from '../define-app.js';
@@ -22,18 +23,18 @@ export function* migrateByKey(
   recorder: Recorder,
   draft: TaskDraft,
   code: Version,
-): Stepwise<string[]> {
+  findings: Findings,
+): Stepwise<void> {
   const what = `the migration ${migration.name}`;
   const before = cloneState(recorder.state);
   // No row has the empty key.
   const empty = new Recorder(partOf(before, ''));
-  const warnings = new Set(
-    yield* runMigration(
-      migration,
-      empty,
-      draft.context(() => []),
-      code,
-    ),
+  yield* runMigration(
+    migration,
+    empty,
+    draft.context(() => []),
+    code,
+    findings,
   );
   checkEmpty(what, empty.state);
   const { fields, tables } = empty.state;
@@ -43,20 +44,19 @@ export function* migrateByKey(
     const [part, tasks] = [new Recorder(partOf(before, key)), tasksOf(draft.tasks, key)];
     // A key that has only stored results must not depend on when they expire.
     if (tasks.length > 0 || [...part.state.tables.values()].some(({ size }) => size > 0)) {
-      for (const warning of yield* runMigration(
+      yield* runMigration(
         migration,
         part,
         draft.context(() => tasks),
         code,
-      ))
-        warnings.add(warning);
+        findings,
+      );
       checkPart(what, key, part.state, empty.state);
       const taskSize = migratedTaskBytes(draft, key);
       if (taskSize > MAX_TASK_BYTES) throw tooManyTasks(key, taskSize);
       yield* recorder.store([{ tables: changesOfKey(key, recorder.state, part.state) }]);
     } else yield;
   }
-  return [...warnings];
 }
 
 function checkEmpty(what: string, state: StoredState): void {

@@ -1,8 +1,10 @@
 import { complete } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
+import { withChecksum } from '../../src/changes/plan.js';
 import { recordMigrations } from '../../src/changes/record-migrations.js';
 import { versionOf } from '../../src/define-app.js';
 import { defineApp, type Migration, Table } from '../../src/index.js';
+import { migrateByKey } from '../../src/shards/migrate-by-key.js';
 import { TestLog, thrown } from '../support/log.js';
 
 const newRow = () => ({ name: 'anna', at: new Date(NaN), tags: ['b', 'a'], inner: { x: 0 }, byId: new Map([[1, {}]]) });
@@ -32,7 +34,7 @@ function migrate(migration: Migration<never>, old: () => object = stored, state:
 
 function check<F extends (value: never) => unknown>(
   migrationOf: (change: F) => Migration<never>,
-  cases: { readonly fails: F[]; readonly warns: F[]; readonly runs: F[] },
+  cases: { readonly fails: F[]; readonly warns?: F[]; readonly runs: F[] },
   advice: string,
 ): void {
   const titleOf = (change: F): string => String(change).replaceAll(/\s+/g, ' ');
@@ -42,7 +44,7 @@ function check<F extends (value: never) => unknown>(
       expect(error.appCode).to.equal('MIGRATION_FAILED');
       expect(error.message).to.include(advice);
     });
-  for (const change of cases.warns)
+  for (const change of cases.warns ?? [])
     it(`warns: ${titleOf(change)}`, () => void expect(migrate(migrationOf(change))).to.have.length(1));
   for (const change of cases.runs)
     it(`runs: ${titleOf(change)}`, () => void expect(migrate(migrationOf(change))).to.deep.equal([]));
@@ -123,21 +125,23 @@ describe('the result of a row function', () => {
         (row) => row.tags.sort(),
         (row) => row.byId.set(2, {}),
         (row) => void (row.name = ''),
-      ],
-      warns: [
         (row) => row.inner,
         (row) => ((row.inner.x = 1), row.inner),
         (row) => row.tags,
         (row) => row.name,
         () => null,
         () => ({ role: 'user' }),
+        (row) => ({ name: row.name }),
+        (row) => (Reflect.deleteProperty(row, 'name'), row),
+        (row) => (Reflect.deleteProperty(row, 'name'), [row]),
+        (row) => (row['before'] = { ...row }),
         (row) => (row.tags.pop(), new Map(Object.entries(row))),
       ],
       runs: [
         (row) => row,
         (row) => Object.assign(row, { x: 1 }),
         (row) => ((row['x'] = 1), { ...row }),
-        (row) => ({ name: row.name }),
+        (row) => ({ profile: row }),
         (row) => ((row['x'] = 1), [row]),
       ],
     },
@@ -147,11 +151,12 @@ describe('the result of a row function', () => {
   check<(list: number[]) => unknown>(
     (lists) => ({ rows: { lists } }),
     {
-      fails: [(list) => list.push(3)],
-      warns: [
+      fails: [
+        (list) => list.push(3),
+        (list) => (list[0] = null as never),
+        (list) => (list[0] = [] as never),
         (list) => list.splice(0, 1),
         (list) => list.map((_, at) => (list[at] = 0)).concat(1),
-        (list) => Object.assign({ more: 1 }, list),
         (list) => ({ items: list.sort().slice(0, 1) }),
       ],
       runs: [(list) => list.filter((item) => item > 1), (list) => [...list.sort()]],
@@ -159,11 +164,41 @@ describe('the result of a row function', () => {
     'return the new row',
   );
 
-  it('gets a warning if it turns a number into a boolean', () => {
-    expect(migrate({ rows: { counts: (count: number) => count > 9 && count * 2 } })).to.have.length(1);
-    expect(migrate({ rows: { counts: () => ({ more: 2 }) } })).to.have.length(1);
-    expect(migrate({ rows: { counts: (count: number) => count * 2 } })).to.deep.equal([]);
+  it('may lose only what drops names', () => {
+    const rows = { users: ({ name, at: _, tags: __, ...rest }: Row) => ({ ...rest, label: name }) };
+    const some = ['users.name'];
+    expect(() => migrate({ rows, drops: some })).to.throw('write drops: ["users.name", "users.at", "users.tags"]');
+    for (const drops of [[...some, 'users.at', 'users.tags'], ['users.*']])
+      expect(migrate({ rows, drops })).to.deep.equal([]);
+    const accident = { users: (row: Row) => (row['deletedAt'] = null) };
+    expect(() => migrate({ rows: accident, drops: ['users.*'] })).to.throw('it changed the row');
   });
+
+  it('is no edit of its migration if drops is added', () => {
+    const migration = { name: 'a', rows: { users: () => ({}) } };
+    expect(withChecksum({ ...migration, drops: ['users.*'] })).to.deep.equal(withChecksum(migration));
+  });
+
+  for (const [where, run] of [
+    ['', undefined],
+    [' on shards', migrateByKey],
+  ] as const)
+    it(`is refused with the losses of all rows${where}`, () => {
+      const many = Object.fromEntries(Array.from({ length: 40 }, (_, at) => [`id${at}`, at]));
+      const state = () => ({
+        users: new Table<string, object>([
+          ['a', { x: 1, unset: undefined }],
+          ['b', { y: 1 }],
+        ]),
+        votes: new Table([['a', many]]),
+      });
+      const parts = { name: 'shop', state, commands: { nothing: () => undefined } };
+      const { machine } = new TestLog(defineApp(parts)).begin();
+      const rows = { users: () => ({}), votes: () => ({}) };
+      const code = versionOf(defineApp({ ...parts, migrations: { clear: { rows } } }));
+      const error = thrown(() => complete(recordMigrations(code, machine, code.migrations, undefined, run)));
+      expect(error.message).to.include('write drops: ["users.x", "users.y", "votes.*"] beside rows');
+    });
 
   it('may have another kind than a primitive row, or wrap the row', () => {
     const rows = { counts: (count: number) => ({ count }), lists: (list: number[]) => ({ list: list.sort() }) };

@@ -34,11 +34,15 @@ export function drawMemoryMigration(app: SimRandom, options: DrawOptions): Migra
   const [x, old, table] = [`x${number}`, `old${number}`, `table${app.int(2)}`];
   const value = (): unknown => options.value(new SimRandom(number));
   const rowsOf = (state: State): Rows => state[table] as Rows;
-  const ofRows = (change: (row: Row, key: Key) => Row, forms: Record<string, RowForm>): Choice[] => {
+  const ofRows = (
+    change: (row: Row, key: Key) => Row,
+    forms: Record<string, RowForm>,
+    drops: string[] = [],
+  ): Choice[] => {
     const intent = (state: State): void => {
       for (const [key, row] of [...rowsOf(state).entries()]) rowsOf(state).set(key, change(row, key));
     };
-    return Object.entries(forms).map(([label, form]) => ({ label, form: { rows: { [table]: form } }, intent }));
+    return Object.entries(forms).map(([label, form]) => ({ label, form: { rows: { [table]: form }, drops }, intent }));
   };
   const withX = (make: () => unknown) => (row: Row) => ({ ...row, [x]: make() });
   const assigning = (text: string, make: () => unknown): Choice[] =>
@@ -115,7 +119,7 @@ export function drawMemoryMigration(app: SimRandom, options: DrawOptions): Migra
       }),
       ...(earlier.some(({ label }) => label === UNWRAP)
         ? []
-        : ofRows((row) => row['inner'] as Row, { [UNWRAP]: (row) => row['inner'] })),
+        : ofRows((row) => row['inner'] as Row, { [UNWRAP]: (row) => row['inner'] }, [`${table}.*`])),
     ],
   ];
   return { name: `m${number}`, ...app.pick(app.pick(isRisky ? risky() : correct())) };
