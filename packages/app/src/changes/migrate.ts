@@ -3,7 +3,7 @@ import { type Stepwise, TimeSlicer } from '@lolraft/raft-core/internal';
 import { type EntryWriter, writeEntry } from '../group/leader.js';
 import type { NamedMigration } from '../declared-migrations.js';
 import type { Runner } from '../machine/runner.js';
-import { recordsOf } from './plan.js';
+import { recordsOf, targetOf } from './plan.js';
 import { type MigrationObserver, recordMigrations, type RunMigration } from './record-migrations.js';
 
 /** Characters of a fragment. */
@@ -45,7 +45,8 @@ export async function migrate(
   const parts = fragmentsOf(texts, Math.min(FRAGMENT_LENGTH, Math.floor((host.maxPayloadBytes?.() ?? Infinity) / 4)));
   const fragments = await sendFragments(leader, base, parts);
   const migrations = recordsOf(pending, machine.latest.manifest, machine.meta.manifest);
-  await writeEntry(leader, { type: 'commitMigration', base, fragments, target: machine.latest.manifest, migrations });
+  const target = targetOf(pending, machine.latest.manifest, machine.meta.manifest);
+  await writeEntry(leader, { type: 'commitMigration', base, fragments, target, migrations });
 }
 
 /** The number in flight grows only while it does not delay their commits. Returns how many there were. */

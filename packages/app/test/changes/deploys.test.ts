@@ -2,7 +2,7 @@ import { type AppError, nodeId } from '@lolraft/raft-core';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { z } from 'zod';
-import { asReleased } from '../../src/define-app.js';
+import { asReleased, versionOf } from '../../src/define-app.js';
 import { type Context, type DeclaredApp, defineApp, type Migration, Table } from '../../src/index.js';
 import type { LeaderEvaluator } from '../../src/changes/evaluator.js';
 import { encodeMessage } from '../../src/machine/messages.js';
@@ -177,6 +177,52 @@ describe('a deploy', () => {
     await cluster.replace('n2', defineApp({ ...parts, state: () => ({ ...state(), fee: 0 }) }));
     await cluster.logged('state() has fee');
     expect(cluster.problem('n2')).to.include('add a migration');
+  });
+
+  describe('with nested fields', () => {
+    type Settings = Record<string, number>;
+    const nested = (settings: () => Settings, migrations: Record<string, Migration<{ settings: Settings }>> = {}) =>
+      defineApp({
+        name: 'desk',
+        state: () => ({ settings: settings() }),
+        commands: { unset: (s, name: string) => Reflect.deleteProperty(s.settings, name) },
+        migrations,
+      });
+    const withFee = () => ({ tax: 1, fee: 2 });
+
+    it('needs a migration that creates a new one', async () => {
+      await using cluster = await Cluster.of(nested(() => ({ tax: 1 })));
+      await cluster.replace('n2', nested(withFee));
+      await cluster.logged('state() has settings.fee, and the stored state has not');
+      expect(cluster.problem('n2')).to.include('add a migration');
+      await cluster.replace('n2', nested(withFee, { addFee: () => undefined }));
+      await cluster.logged('state() has settings.fee, which the migration addFee does not create');
+      await cluster.deploy(nested(withFee, { addFee: (s) => void (s.settings['fee'] = 2) }));
+    });
+
+    it('takes neither a deleted key nor a generated one for new', async () => {
+      let id = 0;
+      const settings = () => ({ tax: 1, [`id${id++}`]: 0 });
+      await using cluster = await Cluster.of(nested(settings));
+      await cluster.client.commands.unset('tax');
+      await cluster.deploy(nested(settings));
+      await cluster.deploy(nested(settings, { other: () => undefined }));
+    });
+
+    it('accepts those of the first leader of a state without a baseline, and no later ones', async () => {
+      const old = nested(() => ({ tax: 1 }));
+      // This build records no baseline, like one with 0.4.0.
+      Object.assign(versionOf(old).manifest, { isBaseline: undefined, fields: ['gone (Table)'] });
+      await using cluster = await Cluster.of(old);
+      await cluster.deploy(nested(withFee));
+      expect(await cluster.client.commands.unset('tax')).to.equal(true);
+      expect(cluster.findLeader()?.replica.machine.meta.manifest?.fields).to.include('gone (Table)');
+      await cluster.replace(
+        'n2',
+        nested(() => ({ ...withFee(), limit: 3 })),
+      );
+      await cluster.logged('state() has settings.limit, and');
+    });
   });
 
   it('lets more migrations outrank a priority, and a stopping leader choose the latest start', async () => {

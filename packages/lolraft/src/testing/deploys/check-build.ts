@@ -5,7 +5,7 @@ import {
   type DatabaseDeclaration,
   fieldsOf,
   hasDatabase,
-  isPlainObject,
+  lacksField,
   type MigrationReport,
   missingFrom,
   taskError,
@@ -17,7 +17,7 @@ import { piecesOf, type StateCopy } from './state-copy.js';
 
 /**
  * Runs the pending migrations of a copy, and checks that its build has all fields of its `state()` then. A node checks
- * only those at the top.
+ * nested ones only once the state has a baseline: see `Manifest.isBaseline`.
  * @param loaded the state that the copy has loaded.
  * @throws {AppTestError} `MIGRATION_FAILED`
  */
@@ -29,7 +29,7 @@ export async function migrateAndCheck(
   // Keys that differ between two calls of `state()` are data.
   const declared = usesEngine || copy.plan.isBehind || meta.manifest === undefined ? [] : fieldsOf(copy.app.state());
   const paths = latest.manifest.fields.filter((path) => declared.includes(path));
-  const missing = (): string[] => copy.read((state) => paths.filter((path) => lacks(state, path)));
+  const missing = (): string[] => copy.read((state) => paths.filter((path) => lacksField(state, path)));
   const deletedByCommands = missing().filter((path) => meta.manifest?.fields.includes(path));
   const reports = await migrateAndReport(copy, loaded);
   const lacking = missingFrom(deletedByCommands, missing());
@@ -60,13 +60,6 @@ async function migrateAndReport(copy: StateCopy, loaded: Pick<SnapshotSource, 'r
   if (!hasDatabase(app) || names.length === 0) return reports;
   // A leader runs all SQL at once, so a second run shows each migration alone.
   return (app.state.database as DatabaseDeclaration).reportMigrations({ snapshot: piecesOf(loaded), names, sqlite });
-}
-
-/** A parent that is absent or null needs no fields. A key may have dots itself. */
-function lacks(object: unknown, path: string): boolean {
-  if (!isPlainObject(object) || Object.hasOwn(object, path.replace(/ \(Table\)$/, ''))) return false;
-  const parent = Object.keys(object).find((name) => path.startsWith(`${name}.`));
-  return parent === undefined ? !path.includes('.') : lacks(object[parent], path.slice(parent.length + 1));
 }
 
 /**

@@ -105,6 +105,7 @@ export const CHANGES: readonly Mutant[] = [
     ': !isCopy &&',
     ': isObject(result) && !isCopy &&',
   ),
+  app('nested-field-needs-no-migration', FITS, 'changes/plan', 'added.length === 0', 'added.length >= 0'),
   app('row-loses-a-property', FITS, 'changes/migration-results', 'paths.length === 0', 'paths.length >= 0'),
   app(
     'failed-build-keeps-the-lead',
