@@ -81,7 +81,7 @@ function readDrops(name: string, drops: unknown, tables: readonly string[]): str
     typeof path === 'string' && tables.some((table) => path.startsWith(`${table}.`));
   if (Array.isArray(drops) && drops.every(isPath)) return [...drops];
   throw new InvalidArgumentError(
-    `migrations.${name}.drops must list properties of the tables in its rows, such as ['${tables[0] ?? 'TABLE'}.email']`,
+    `migrations.${name}.drops must list properties of its tables, such as ['${tables[0] ?? 'TABLE'}.email']`,
   );
 }
 
