@@ -108,7 +108,7 @@ export {
   type LogRecord,
 } from './inspect/protocol.js';
 export { wrongClockText } from './group/clocks.js';
-export { MAX_PAGE } from './task-list.js';
+export { MAX_PAGE, readAsAllowed } from './task-list.js';
 export { columnErrors } from './state/database.js';
 export { decodeRow } from './state/row-codec.js';
 export { resetRowCache } from './state/row-cache.js';

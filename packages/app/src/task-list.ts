@@ -1,5 +1,5 @@
 // How tasks are listed, for both the client and the node.
-import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
+import { InvalidArgumentError, RaftError } from '@lolraft/raft-core/client/internal';
 import { byDueDate, type TaskPosition } from './machine/task-order.js';
 
 /** Selects tasks. A field that is left out selects all. */
@@ -26,7 +26,7 @@ export interface TaskInfo {
   /** The name of the command, effect or cron job. */
   readonly name: string;
   readonly state: 'pending' | 'failed';
-  /** For a cron run: its date. */
+  /** For a cron run: its date. The role `read` gets no other input, and no `error`. */
   readonly input: unknown;
   /** When it runs next, or when it has failed. */
   readonly due: Date;
@@ -60,6 +60,19 @@ export interface EncodedPage {
 
 /** @limit Tasks in one page of `tasks`. */
 export const MAX_PAGE = 1_000;
+
+/** The `name` of a request for tasks or failures without their inputs and errors. The role `read` needs it. */
+export const BRIEF = 'brief';
+
+/** Reads tasks or failures with as much as the caller's role allows. @param read gets the `name` of its request. */
+export async function readAsAllowed<T>(read: (name: string) => Promise<T>): Promise<T> {
+  try {
+    return await read('');
+  } catch (error) {
+    if (error instanceof RaftError && error.code === 'PERMISSION_DENIED') return read(BRIEF);
+    throw error;
+  }
+}
 
 export function cursorOf({ due, sequence, id, key }: TaskPosition): string {
   return Buffer.from(JSON.stringify([due, sequence, id, key])).toString('base64url');

@@ -8,7 +8,7 @@ import {
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import type { DeclaredApp } from '../declaration.js';
 import { type AppStatus, decodeFailure, type EncodedFailure, type Failure } from '../status.js';
-import type { EncodedPage, TaskFilter, TaskPage, TaskQuery } from '../task-list.js';
+import { readAsAllowed, type EncodedPage, type TaskFilter, type TaskPage, type TaskQuery } from '../task-list.js';
 import { TaskCalls } from './task-calls.js';
 import { Caller, type CommandOptions, type DeclaredClientOptions, type Route } from './caller.js';
 import type { WatchOptions } from './watch.js';
@@ -94,7 +94,7 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   readonly client: RaftClient;
   readonly #caller: Caller<undefined>;
   readonly #tasks = new TaskCalls<ReadOptions>({
-    pages: async (query, options) => [(await this.#caller.read('tasks', '', query, undefined, options)) as EncodedPage],
+    pages: async (query, options) => [(await readAsAllowed((name) => this.#caller.read('tasks', name, query, undefined, options))) as EncodedPage],
     change: (type, key, _, options) => this.#caller.write(type, key, undefined, undefined, options),
   });
 
@@ -117,7 +117,7 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   /** The oldest timers, effects and cron runs that have failed permanently, at most 100. */
   async failures(options?: ReadOptions): Promise<Failure[]> {
     warnOfUnknownOptions('DeclaredClient.failures', options, READ_OPTIONS);
-    const failures = await this.#caller.read('failures', '', undefined, undefined, options);
+    const failures = await readAsAllowed((name) => this.#caller.read('failures', name, undefined, undefined, options));
     return (failures as EncodedFailure[]).map(decodeFailure);
   }
 

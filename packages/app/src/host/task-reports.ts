@@ -11,10 +11,16 @@ const MAX_PAGE_LENGTH = 256 * 1024;
 /** On shards: whether a task belongs to the range of a request. */
 type Selects = (task: Task) => boolean;
 
+interface View {
+  readonly selects?: Selects;
+  /** See `BRIEF`. */
+  readonly isBrief?: boolean;
+}
+
 const stateOf = ({ queue }: TaskList): EncodedTask['state'] => (queue === FAILED ? 'failed' : 'pending');
 
 /** @throws {InvalidArgumentError} */
-export function listTasks(tasks: Tasks, query: TaskQuery, selects?: Selects): EncodedPage {
+export function listTasks(tasks: Tasks, query: TaskQuery, { selects, isBrief = false }: View = {}): EncodedPage {
   const { limit, after } = checkTaskQuery(query);
   const lists = tasks.lists().filter((list) => {
     const { kind = list.kind, name = list.name, state = stateOf(list) } = query;
@@ -26,8 +32,10 @@ export function listTasks(tasks: Tasks, query: TaskQuery, selects?: Selects): En
     if (selects?.(task) === false || (after !== undefined && byDueDate(task, after) === 0)) continue;
     if (query.orderingKey !== undefined && task.orderingKey !== String(query.orderingKey)) continue;
     if (page.length === limit || length >= MAX_PAGE_LENGTH) return { tasks: page, hasMore: true };
-    const { id, key, kind, name, input, due, sequence, attempts, orderingKey } = task;
-    const error = [task.error, task.lastError].filter((text) => text !== undefined).join(': ');
+    const { id, key, kind, name, due, sequence, attempts, orderingKey } = task;
+    // The input of a cron run is its date.
+    const input = isBrief && kind !== 'cron' ? '' : task.input;
+    const error = isBrief ? '' : [task.error, task.lastError].filter((text) => text !== undefined).join(': ');
     page.push({
       ...{ id, key, kind, name, input, due, sequence, attempts },
       state: task.error === undefined ? 'pending' : 'failed',
@@ -40,11 +48,11 @@ export function listTasks(tasks: Tasks, query: TaskQuery, selects?: Selects): En
   return { tasks: page, hasMore: false };
 }
 
-export function listFailures(tasks: Tasks, selects?: Selects): EncodedFailure[] {
-  return listTasks(tasks, { state: 'failed', limit: MAX_FAILURES }, selects).tasks.map(
+export function listFailures(tasks: Tasks, view: View = {}): EncodedFailure[] {
+  return listTasks(tasks, { state: 'failed', limit: MAX_FAILURES }, view).tasks.map(
     ({ id, key, kind, name, input, attempts, due }) => ({
       ...{ key: id, kind, name, input, attempts },
-      error: tasks.get(key, id)?.error ?? '',
+      error: view.isBrief === true ? '' : (tasks.get(key, id)?.error ?? ''),
       failedAt: new Date(due),
     }),
   );

@@ -5,7 +5,7 @@ import { countTasks, listFailures, listTasks } from '../host/task-reports.js';
 import type { Message, Request } from '../machine/messages.js';
 import type { Task } from '../machine/tasks.js';
 import { encode } from '../state/codec.js';
-import type { TaskQuery } from '../task-list.js';
+import { BRIEF, type TaskQuery } from '../task-list.js';
 import { isInRange, type ShardKeyRange } from './shard-keys.js';
 
 /** The requests that a client sends to each shard. Their input has a range of shard keys. */
@@ -36,9 +36,10 @@ export function report(
     const coversAll = held.every(({ from, to }) => from === range.from && to === range.to);
     return requests.statusResponse(coversAll ? {} : countTasks(tasks, selects));
   }
+  const view = { selects, isBrief: name === BRIEF };
   let result: unknown;
-  if (type === 'failures') result = listFailures(tasks, selects);
-  else if (type === 'tasks') result = listTasks(tasks, decodeObject<TaskQuery>(request.input), selects);
+  if (type === 'failures') result = listFailures(tasks, view);
+  else if (type === 'tasks') result = listTasks(tasks, decodeObject<TaskQuery>(request.input), view);
   else for (const task of tasks.values()) if (task.id === name && selects(task)) result = task.key;
   return Buffer.from(encode(result, () => `the ${type}`));
 }

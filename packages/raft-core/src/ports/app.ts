@@ -166,6 +166,9 @@ export interface RaftApp {
    */
   roleOfCommand?(payload: Uint8Array): AccessRole;
 
+  /** @internal Like `roleOfCommand`, for a query. Default: `read`. It may throw only a `RaftError`. */
+  roleOfQuery?(request: Uint8Array): AccessRole;
+
   /**
    * Called at the leader after `validate`, with the very array that was passed to `write`. Returns the bytes that
    * enter the log instead, so the leader can add what replicas cannot compute, such as the date. Throw to refuse.

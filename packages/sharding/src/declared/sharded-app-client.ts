@@ -13,6 +13,7 @@ import {
   type Calls,
   combineStatus,
   type EncodedPage,
+  readAsAllowed,
   TaskCalls,
   decodeResult,
   decodeFailure,
@@ -60,7 +61,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   readonly admin: ShardAdmin;
   readonly #caller: Caller<string>;
   readonly #tasks = new TaskCalls<ShardReadOptions>({
-    pages: (query, options) => this.#queryEachShard<EncodedPage>('tasks', '', options, query),
+    pages: (query, options) => readAsAllowed((name) => this.#queryEachShard<EncodedPage>('tasks', name, options, query)),
     change: (type, key, shardKey, options) => this.#changeTask(type, key, options, shardKey),
   });
 
@@ -88,7 +89,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   /** The oldest timers, effects and cron runs that have failed permanently, at most 100. */
   async failures(options?: ShardReadOptions): Promise<Failure[]> {
     warnOfUnknownOptions('ShardedAppClient.failures', options, SHARD_READ_OPTIONS);
-    return (await this.#queryEachShard<EncodedFailure[]>('failures', '', options))
+    return (await readAsAllowed((name) => this.#queryEachShard<EncodedFailure[]>('failures', name, options)))
       .flat()
       .sort((a, b) => Number(a.failedAt) - Number(b.failedAt))
       .slice(0, MAX_FAILURES)

@@ -63,6 +63,7 @@ export const TYPED_APP_RULES = {
   applyInSteps: 'unsupported',
   queryInSteps: 'unsupported',
   queryWithDeadline: 'unsupported',
+  roleOfQuery: 'unsupported',
   beforeLocalRead: 'unsupported',
   prepareEntry: 'unsupported',
   runCalls: 'unsupported',

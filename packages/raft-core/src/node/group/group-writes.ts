@@ -381,6 +381,11 @@ export class GroupWrites {
     }
   }
 
+  /** @throws {RaftError} */
+  roleOfQuery(request: Uint8Array): AccessRole {
+    return this.#deps.app.roleOfQuery?.(request) ?? 'read';
+  }
+
   /** See `Evaluation.keep`. */
   stateMayBeRejectedAt(index: number): void {
     if (this.#evaluation !== undefined) this.#evaluation.keep = { term: this.#deps.consensus.state.term, index };

@@ -140,6 +140,11 @@ export class RaftGroup {
     return this.#driver.writes.roleOfCommand(payload);
   }
 
+  /** @internal See `RaftApp.roleOfQuery`. */
+  roleOfQuery(request: Uint8Array): AccessRole {
+    return this.#driver.writes.roleOfQuery(request);
+  }
+
   /**
    * Opens, keeps alive or closes a session at the leader. Pass 0 as `session` to open one. See `WriteOptions`
    * for what a session guarantees.
