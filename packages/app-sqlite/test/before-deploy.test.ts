@@ -15,6 +15,7 @@ const schema = `CREATE TABLE notes (text TEXT, stamp, stars DEFAULT 3, color DEF
 const appOf = (migrations: Record<string, string> = {}) =>
   defineApp({
     name: 'notes',
+    privateInputs: false,
     state: sqlite({ schema, ...migrations }),
     commands: {
       add(db, text: string) {

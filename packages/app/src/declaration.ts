@@ -235,10 +235,10 @@ export interface ReplicationOptions<S, Name extends string = string> {
   /** How long a command or a query may run. */
   readonly timeLimits?: { readonly [N in keyof TimeLimits]?: TimeLimits[N] | string } | undefined;
   /**
-   * The commands whose input stays out of the log and its archive. Their entries still have what they
-   * store, return, throw, and pass to timers and effects. Default: none.
+   * With `false`, the log and its archive keep the inputs of commands. A list counts as `true`, and its commands also
+   * wait until a log of calls has ended. Default: true.
    */
-  readonly privateInputs?: readonly Name[] | undefined;
+  readonly privateInputs?: boolean | readonly Name[] | undefined;
 }
 
 type AnyFunctions = Readonly<Record<string, (state: never, input: never, context: never) => unknown>>;

@@ -77,14 +77,6 @@ export function checkInput(schemas: Schemas, name: string, input: unknown): unkn
   throw new AppError('INVALID_INPUT', message, { data: { issues: firstIssues(result.issues) } });
 }
 
-/** The error without the messages of its schema, which may quote the input. The paths stay. */
-export function withoutIssueTexts(error: AppError, name: string): AppError {
-  if (error.appCode !== 'INVALID_INPUT') return error;
-  const { issues = [] } = { ...(error.data as { readonly issues?: readonly { readonly path: unknown }[] }) };
-  const data = { issues: issues.map(({ path }) => ({ path, message: 'invalid' })) };
-  return new AppError(error.appCode, `the private input of ${name} is not valid`, { data });
-}
-
 function pathOf({ path }: StandardSchemaV1.Issue): (string | number)[] {
   // Not `map`: the path of ArkType is a subclass of Array.
   return Array.from(path ?? [], (step) => {

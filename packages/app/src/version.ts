@@ -25,7 +25,10 @@ export interface Version {
   readonly migrations: readonly NamedMigration[] | undefined;
   readonly waitsForVersion: boolean;
   readonly timeLimits: CheckedTimeLimits;
+  /** The commands that a list names. They wait until a log of calls has ended. */
   readonly privateInputs: ReadonlySet<string>;
+  /** Whether a log of changes has the inputs of commands. */
+  readonly keepsInputs: boolean;
 }
 
 /** The code that runs a log of changes. */

@@ -133,7 +133,7 @@ describe('replay', () => {
 
   it('tries the pending migrations on a log of changes, and runs no command', async () => {
     const to = path.join(nodes.folder, 'archive');
-    const against = bank;
+    const against = defineApp({ ...bank, privateInputs: false });
     const node = await used({ app: against, backup: { to, logInterval: 100 } });
     await until(async () => (await listBackups(new FsArchive(to))).length > 0, 'a backup');
     await node.commands.add(20);
@@ -151,6 +151,12 @@ describe('replay', () => {
       expect((await failure(replay(failing, source), AppTestError)).message).to.include('no fee for 55');
     }
     expect((await failure(replay(dropping, to, { against }), AppTestError)).message).to.include('reads state.balance');
+  });
+
+  it('names the commands of the older build for which the log has no input', async () => {
+    await used({ app: bank });
+    const next = defineApp({ ...bank, migrations: { clear: (state) => void (state.notes = []) } });
+    expect((await replay(next, folder(), { against: bank })).untried).to.deep.equal(['add', 'note']);
   });
 
   it('refuses a path that has no data', async () => {

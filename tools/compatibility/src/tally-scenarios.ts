@@ -33,7 +33,6 @@ function archived(name: string, ...variant: TallyVariant): Scenario {
 function killedInTail(...variant: TallyVariant): Scenario {
   const scenario = archived('killed-in-tail', ...variant);
   const { service } = scenario;
-  const isUncommitted = ({ app }: StoredEntry): boolean => app?.name === 'note' && app.input === 'uncommitted';
   const hasComparedCommands = (log: readonly StoredEntry[]): boolean =>
     log.some(({ app }, i) => app?.name === 'add' && log.slice(i).some(isReport));
   return {
@@ -57,7 +56,8 @@ function killedInTail(...variant: TallyVariant): Scenario {
     async inspect(cluster) {
       const logs = await logsOf(cluster);
       assert.equal(new Set(logs.map((log) => log.at(-1)?.index)).size, 3);
-      assert.equal(logs.flat().filter(isUncommitted).length, 1);
+      const notes = logs.flat().flatMap(({ app, index }) => (app?.name === 'note' ? index : []));
+      assert.equal(notes.filter((index) => index === Math.max(...notes)).length, 1, 'one log has the last note');
       assert(logs.every(hasComparedCommands));
     },
     check: {

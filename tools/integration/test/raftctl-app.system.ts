@@ -35,6 +35,7 @@ interface Logged {
 }
 
 const shop = defineApp({
+  privateInputs: false,
   name: 'shop',
   state: () => ({ carts: new Table() }),
   effects: { mail: effect<string>() },

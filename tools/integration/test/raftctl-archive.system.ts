@@ -57,6 +57,7 @@ describe('raftctl archive, and init --from an archive', function () {
 
   describe('of a declared app', () => {
     const app = defineApp({
+      privateInputs: false,
       name: 'notes',
       state: () => ({ rows: new Table<number, string>() }),
       commands: { add: ({ rows }, text: string) => void rows.set(rows.size, text) },

@@ -28,6 +28,8 @@ export interface OwnEntry {
   readonly state: StateChanges | undefined;
   /** See `RecordedTransaction.recorded`. */
   readonly statements: object | undefined;
+  /** The error with the message that the entry leaves out. */
+  readonly callerError: AppError | undefined;
 }
 
 export interface ChangesMachine extends ReplicatedState {
@@ -46,6 +48,8 @@ export class ChangeLog {
   readonly ownEntries = new Map<number, OwnEntry>();
   /** On shards: the entries of the present batch, by their payloads. The shard has decoded them for their keys. */
   readonly decoded = new Map<Uint8Array, Message<Entry>>();
+  /** By index: the responses with an `OwnEntry.callerError`. */
+  readonly #callerResponses = new Map<number, Uint8Array>();
   readonly #machine: ReplicatedState;
 
   constructor(machine: ReplicatedState) {
@@ -61,7 +65,20 @@ export class ChangeLog {
     return manifest === undefined && isMigrationEntry(decodeMessage<Entry>(payload).header);
   }
 
+  /** See `Evaluator.responseToCaller`. It also forgets the earlier ones, whose callers have left. */
+  takeCallerResponse(index: number): Uint8Array | undefined {
+    if (this.#callerResponses.size === 0) return undefined;
+    const response = this.#callerResponses.get(index);
+    for (const at of this.#callerResponses.keys()) {
+      if (at > index) break;
+      this.#callerResponses.delete(at);
+    }
+    return response;
+  }
+
   apply(command: AppliedCommand): Uint8Array {
+    // A database may apply an entry again, with another outcome.
+    this.#callerResponses.delete(command.index);
     const own = this.ownEntries.get(command.index);
     if (own?.term === command.term) return this.#store(own.entry, own.changes, command.index, own.base, own);
     const { header: entry, input } = this.decoded.get(command.payload) ?? decodeMessage<Entry>(command.payload);
@@ -98,6 +115,7 @@ export class ChangeLog {
       machine.onCommand?.(entry.type === 'fire' ? 'timer' : 'command', name, info, appError);
     // All replicas have the same result, so only the digest of the state is compared: see `digestIn`.
     if (result !== undefined) return Buffer.from(`${result}\n${machine.digest}`);
+    if (own?.callerError !== undefined) this.#callerResponses.set(index, responseWithoutResult(entry, own.callerError));
     return responseWithoutResult(entry, appError);
   }
 

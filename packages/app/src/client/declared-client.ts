@@ -94,7 +94,9 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
   readonly client: RaftClient;
   readonly #caller: Caller<undefined>;
   readonly #tasks = new TaskCalls<ReadOptions>({
-    pages: async (query, options) => [(await readAsAllowed((name) => this.#caller.read('tasks', name, query, undefined, options))) as EncodedPage],
+    pages: async (query, options) => [
+      (await readAsAllowed((name) => this.#caller.read('tasks', name, query, undefined, options))) as EncodedPage,
+    ],
     change: (type, key, _, options) => this.#caller.write(type, key, undefined, undefined, options),
   });
 

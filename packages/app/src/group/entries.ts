@@ -3,7 +3,7 @@ import { AppError, type AppHost } from '@lolraft/raft-core';
 import type { DeclaredApp } from '../declaration.js';
 import { MAX_NAME } from '../define-app.js';
 import { callerError, versionPending } from '../errors.js';
-import { idempotencyOf } from '../machine/idempotency.js';
+import { asStored, idempotencyOf } from '../machine/idempotency.js';
 import {
   encodeMessage,
   type Idempotency,
@@ -14,7 +14,6 @@ import {
 } from '../machine/messages.js';
 import { readSqlWrite, SQL_COMMAND } from '../machine/operator-sql.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
-import { withoutIssueTexts } from '../schema.js';
 import { decode, encode } from '../state/codec.js';
 import { validTrace } from '../tracing.js';
 import type { CallCounts } from './call-counts.js';
@@ -90,7 +89,7 @@ export class Entries {
     const trace = this.#deps.machine.latest.tracing && validTrace(request.trace);
     let refusal: Extract<Operation, { type: 'command' }>['refusal'];
     try {
-      if (this.#isPrivate(name) && this.#deps.machine.mode !== 'changes')
+      if (this.#deps.machine.mode !== 'changes' && this.#deps.machine.latest.privateInputs.has(name))
         throw versionPending(`the private input of ${name} waits until the log of calls has ended`);
       const checked = admit();
       if (checked !== undefined)
@@ -99,17 +98,13 @@ export class Entries {
       // Other code may have accepted the first call with this key, and only the state machine is sure to know that.
       // Likewise for a retry within a session, whose first attempt may have committed.
       if (!(error instanceof AppError) || (idempotency === undefined && !this.rules().mayHaveRun(error))) throw error;
-      const { appCode, message, data: details } = this.#isPrivate(name) ? withoutIssueTexts(error, name) : error;
+      const { appCode, message, data: details } = error;
       refusal = { appCode, message, data: details };
     }
     // The state machine rejects this entry. That response is final even for a retry, so the client may resend the
     // command.
     const shortName = name.slice(0, MAX_NAME + 1);
     return this.#stamp({ type: 'command', name: shortName, version: UNCHECKED, key, data, idempotency, refusal });
-  }
-
-  #isPrivate(command: string): boolean {
-    return this.#deps.machine.latest.privateInputs.has(command);
   }
 
   /** The entry for an operator's SQL. @throws {RaftError} */
@@ -161,12 +156,12 @@ export class Entries {
       const salt = isSalted ? createHash('sha256').update(`salt ${key}`).digest('hex') : '';
       return idempotencyOf(key, name + salt, input, machine.latest.app.idempotency);
     };
-    const own = hash(this.#isPrivate(name));
-    const stored = machine.tasks.record(shardKey, own.id);
-    if (stored?.kind !== 'result' || stored.call === own.call) return own;
-    // The build that ran the first call may have had other private inputs.
-    const other = hash(!this.#isPrivate(name));
-    return stored.call === other.call || stored.call === other.jsonCall ? other : own;
+    const logsChanges = machine.mode === 'changes';
+    const isPrivate = logsChanges ? !machine.latest.keepsInputs : machine.latest.privateInputs.has(name);
+    const { call, jsonCall } = hash(!isPrivate);
+    const both = { ...hash(isPrivate), other: { call, jsonCall } };
+    // The evaluator chooses later, because only it is sure to see the first call with this key.
+    return logsChanges ? both : asStored(both, machine.tasks, shardKey);
   }
 
   /** The entry for a client's change of a task. @throws {RaftError} */

@@ -32,6 +32,13 @@ export function idempotencyOf(key: string, name: string, input: string, options:
   return { id, call: hashEncoded(input, hashText(name)), jsonCall, ttl, maxBytes };
 }
 
+/** The key for the log. It has the `other` hashes only if the first call with this key has stored one of them. */
+export function asStored({ other, ...own }: Idempotency, tasks: Contents['tasks'], shardKey = ''): Idempotency {
+  const stored = tasks.record(shardKey, own.id);
+  if (other === undefined || stored?.kind !== 'result') return own;
+  return stored.call === other.call || stored.call === other.jsonCall ? { ...own, ...other } : own;
+}
+
 /** The encoded result or the error of the first command with this key. Undefined if the key is new or has expired. */
 export function firstOutcome(
   { meta, tasks }: Contents,

@@ -24,7 +24,7 @@ export function withCalls(
   app: DeclaredApp,
   definition: Definition,
   old: Version | undefined,
-): Omit<Version, 'privateInputs'> {
+): Omit<Version, 'privateInputs' | 'keepsInputs'> {
   const { migrate } = definition;
   const migrateRows = checkedRowFunctions(app, definition, old?.app);
   const manifest = manifestOf(app, [String(migrate), ...Object.entries(migrateRows)].join());

@@ -75,7 +75,8 @@ export class TestLog {
   }
 
   commit(entry: AppliedCommand): unknown {
-    return decodeResult(unwrapResponse(this.#apply(entry)));
+    const response = this.#apply(entry);
+    return decodeResult(unwrapResponse(this.evaluator.responseToCaller?.(entry.index) ?? response));
   }
 
   #apply(entry: AppliedCommand): Uint8Array {

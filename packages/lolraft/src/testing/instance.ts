@@ -78,7 +78,7 @@ export class Instance {
     this.app = this.#recording(this.replica.app);
   }
 
-  /** An entry with changes lacks a long input, so this records the calls before they are evaluated. */
+  /** An entry with changes lacks its input, so this records the calls before they are evaluated. */
   #recording(app: Replica['app']): Replica['app'] {
     const { entryEvaluator: evaluator } = app;
     if (evaluator === undefined) return app;
@@ -88,6 +88,7 @@ export class Instance {
         return evaluator.evaluate(payload, slot);
       },
       placeholder: (payload) => evaluator.placeholder(payload),
+      responseToCaller: (index) => evaluator.responseToCaller?.(index),
       endBatch: (lastIndex) => evaluator.endBatch(lastIndex),
     };
     return { ...app, entryEvaluator };

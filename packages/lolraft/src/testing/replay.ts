@@ -9,6 +9,7 @@ import {
   type SnapshotSource,
 } from '@lolraft/raft-core';
 import { classifyBatch, checkOptionNames, decodeSessions, hostLimits, settingsOf } from '@lolraft/raft-core/internal';
+import { warnOnConsole } from '../open-client.js';
 import { AppTestError, cannotRun } from './errors.js';
 import { checkCode, Instance } from './instance.js';
 import { openData, type SnapshotData, type StoredData } from './stored-data.js';
@@ -38,6 +39,8 @@ export interface ReplayResult {
   readonly migrated: boolean;
   /** What each migration has done. Only data with pending named migrations has it. */
   readonly migrations?: readonly MigrationReport[];
+  /** The commands of `against` that were not tried, because the data has no input for them. */
+  readonly untried?: readonly string[];
 }
 
 /**
@@ -74,7 +77,7 @@ async function tryBuild(
   state: SnapshotSource,
   calls: UsedCalls,
   { against: old, sqlite, print }: ReplayOptions & { readonly print: boolean },
-): Promise<Pick<ReplayResult, 'migrated' | 'migrations'>> {
+): Promise<Pick<ReplayResult, 'migrated' | 'migrations' | 'untried'>> {
   const options = { sqlite, now: Date.now() };
   await using next = new StateCopy(app, options);
   await next.load(state);
@@ -85,7 +88,17 @@ async function tryBuild(
   if (old !== undefined && pending.length > 0) {
     await using before = new StateCopy(old, options);
     await before.load(state);
-    await checkOldCode(before, next, [...calls.list(), ...impliedCalls(before)], REMOVE_LATER);
+    const tried = [...calls.list(), ...impliedCalls(before)];
+    await checkOldCode(before, next, tried, REMOVE_LATER);
+    const names = new Set(tried.flatMap(({ kind, name }) => (kind === 'command' ? name : [])));
+    const untried = Object.keys(old.commands).filter((name) => !names.has(name));
+    if (untried.length > 0) {
+      warnOnConsole(
+        `replay had no inputs for ${untried.join(', ')}, so it has not tried these commands of the older build: ` +
+          'call them in a testCluster before its deploy. Only an app with privateInputs: false logs inputs',
+      );
+      return { migrated: true, migrations, untried };
+    }
   }
   return pending.length > 0 ? { migrated: true, migrations } : { migrated: false };
 }

@@ -29,4 +29,9 @@ export interface Evaluator {
    * Results for slots above `lastIndex` are not in the log.
    */
   endBatch(lastIndex: number): void;
+  /**
+   * What the caller that waits for this applied entry gets instead of its response, if anything. No session stores it,
+   * and no replica compares it. Called in the order of the log.
+   */
+  responseToCaller?(index: number): Uint8Array | undefined;
 }

@@ -61,7 +61,8 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   readonly admin: ShardAdmin;
   readonly #caller: Caller<string>;
   readonly #tasks = new TaskCalls<ShardReadOptions>({
-    pages: (query, options) => readAsAllowed((name) => this.#queryEachShard<EncodedPage>('tasks', name, options, query)),
+    pages: (query, options) =>
+      readAsAllowed((name) => this.#queryEachShard<EncodedPage>('tasks', name, options, query)),
     change: (type, key, shardKey, options) => this.#changeTask(type, key, options, shardKey),
   });
 

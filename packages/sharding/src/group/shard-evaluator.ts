@@ -20,6 +20,7 @@ export function shardEvaluator(app: Evaluator, serves: (payload: Uint8Array) => 
       return serves(payload) ? app.evaluate(payload, slot) : app.placeholder(payload);
     },
     placeholder: (payload) => (beginsFrame(payload) ? payload : app.placeholder(payload)),
+    responseToCaller: (at) => app.responseToCaller?.(at),
     endBatch: (lastIndex) => {
       index = Math.min(index, lastIndex);
       app.endBatch(lastIndex);

@@ -15,7 +15,8 @@ export function relayedRole(
   services: readonly ServiceDescription[],
   [app]: Iterable<ShardApp>,
 ): AccessRole {
-  if (request.type === 'query' && request.group !== DIRECTORY && app !== undefined) return app.roleOfQuery(request.payload);
+  if (request.type === 'query' && request.group !== DIRECTORY && app !== undefined)
+    return app.roleOfQuery(request.payload);
   if (request.type !== 'write') return roleOf(request, services);
   if (request.group === DIRECTORY) return 'admin';
   if (app === undefined) return credential === undefined ? 'admin' : 'write';

@@ -103,11 +103,11 @@ describe('a group of a declared app', () => {
     expect(group.machine.tasks.byId.size).to.equal(0);
   });
 
-  it('keeps an idempotency key for each shard key, also after a move to a build with a private input', () => {
+  it('keeps an idempotency key for each shard key, also after a move to a build that keeps inputs', () => {
     const source = newGroup();
     const deposit = (group: Group, owner: string) => group.call('deposit', { owner, amount: owner.length }, 'a');
     expect([deposit(source, 'fig'), deposit(source, 'pear')]).to.deep.equal([3, 4]);
-    const target = Group.withKeysOf(source, defineApp({ ...bank1, privateInputs: ['deposit'] }));
+    const target = Group.withKeysOf(source, defineApp({ ...bank1, privateInputs: false }));
     expect([deposit(target, 'fig'), deposit(target, 'pear')]).to.deep.equal([3, 4]);
   });
 

@@ -11,6 +11,7 @@ import { bin } from '../support/shell.js';
 
 const TIMEOUT = 180_000;
 const app = defineApp({
+  privateInputs: false,
   name: 'notes',
   state: () => ({ rows: new Table<string, boolean>() }),
   commands: { add: ({ rows }, key: string) => void rows.set(key, true) },

@@ -41,6 +41,7 @@ export function notes(kind: string, migrations: string[], more: object = {}) {
     ...more,
   };
   return defineApp({
+    privateInputs: false,
     name: 'notes',
     state: (): State => ({ rows: new Table() }),
     commands: {

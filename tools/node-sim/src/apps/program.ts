@@ -54,6 +54,7 @@ export function appOf<S>(program: Program<S>, build: Build<S>): DeclaredApp {
   const { isReleased = false, version, hasPrevious = false, migrations } = build;
   const declared = (call: Call<S>) => (state: S, seed: number) => call(state, new SimRandom(seed));
   const app: DeclaredApp = defineApp({
+    privateInputs: false,
     name: 'drawn',
     version,
     ...(hasPrevious && { previous: appOf(program, { version: version - 1, migrations }) }),

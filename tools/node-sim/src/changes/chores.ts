@@ -17,7 +17,6 @@ const WRITES = 8;
 
 const app = defineApp({
   name: 'chores',
-  privateInputs: ['signUp'],
   state: sqlite('CREATE TABLE users (id INTEGER PRIMARY KEY); CREATE TABLE marks (write INT, user INT)'),
   commands: {
     signUp(db, { password, fails }: { password: string; fails: 'no' | 'refusal' | 'bug' }) {

@@ -45,7 +45,7 @@ Examples:
 
 const LOG_HELP = `
 The newest command comes last. The log reaches back to its last compaction. A failed command has its code.
-It omits long and private inputs, and has the input of a timer only if the command has a schema.
+It has inputs only if the app has privateInputs: false, and omits long ones and those of timers without a schema.
 It lists migrations under the name "(migration)".
 Of a log of calls from before 0.5.0, the leader knows only the failures that it has applied since its start.
 On shards, the commands of all groups are merged by date, unless --group names one.

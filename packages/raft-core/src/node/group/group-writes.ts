@@ -473,7 +473,7 @@ export class GroupWrites {
   /** Settles the writes from `firstIndex` on with their results. */
   applied(firstIndex: number, results: readonly (Applied | undefined)[]): void {
     this.#proposals.takeUpTo(firstIndex + results.length - 1, (caller, index) => {
-      const result = results[index - firstIndex];
+      const result = this.#deps.app.entryEvaluator?.responseToCaller?.(index) ?? results[index - firstIndex];
       invariant(result !== undefined, () => `no response at ${index}, where a command was proposed`);
       if (result instanceof Uint8Array) caller.resolve({ index, value: result });
       else if (result instanceof RaftError) caller.reject(result);

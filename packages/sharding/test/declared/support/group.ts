@@ -71,7 +71,8 @@ export class Group {
   }
 
   apply(entry: Uint8Array, app: RaftApp = this.shard.app): unknown {
-    return decodeResult(unwrapResponse(this.#apply(entry, app)));
+    const response = this.#apply(entry, app);
+    return decodeResult(unwrapResponse(app.entryEvaluator?.responseToCaller?.(this.#index) ?? response));
   }
 
   append(payload: Uint8Array, app: RaftApp = this.shard.app): unknown {
