@@ -381,6 +381,11 @@ export class GroupWrites {
     }
   }
 
+  /** @throws {RaftError} */
+  roleOfQuery(request: Uint8Array): AccessRole {
+    return this.#deps.app.roleOfQuery?.(request) ?? 'read';
+  }
+
   /** See `Evaluation.keep`. */
   stateMayBeRejectedAt(index: number): void {
     if (this.#evaluation !== undefined) this.#evaluation.keep = { term: this.#deps.consensus.state.term, index };
@@ -468,7 +473,7 @@ export class GroupWrites {
   /** Settles the writes from `firstIndex` on with their results. */
   applied(firstIndex: number, results: readonly (Applied | undefined)[]): void {
     this.#proposals.takeUpTo(firstIndex + results.length - 1, (caller, index) => {
-      const result = results[index - firstIndex];
+      const result = this.#deps.app.entryEvaluator?.responseToCaller?.(index) ?? results[index - firstIndex];
       invariant(result !== undefined, () => `no response at ${index}, where a command was proposed`);
       if (result instanceof Uint8Array) caller.resolve({ index, value: result });
       else if (result instanceof RaftError) caller.reject(result);
