@@ -8,8 +8,7 @@ import { bookings, users } from './schema.ts';
 
 const SEATS = ['A', 'B', 'C', 'D', 'E'].flatMap((row) => [1, 2, 3, 4, 5, 6].map((number) => `${row}${number}`));
 const PRICE = 10;
-const folder = new URL('../drizzle', import.meta.url);
-const state = sqlite(migrations(folder), (client) => drizzle({ client }));
+const state = sqlite(migrations(new URL('../drizzle', import.meta.url)), (client) => drizzle({ client }));
 const Account = z.strictObject({ name: z.string(), passwordHash: z.string() });
 const User = z.strictObject({ user: z.string() });
 const Booking = z.strictObject({ user: z.string(), seat: z.string() });
@@ -25,9 +24,7 @@ export const app = defineApp({
   state,
   input: { signUp: Account, topUp: User, book: Booking, cancel: Booking },
   commands: {
-    signUp(db, user) {
-      db.insert(users).values(user).onConflictDoNothing().run();
-    },
+    signUp: (db, user) => db.insert(users).values(user).onConflictDoNothing().run().changes === 1,
     topUp: (db, { user }) => addToWallet(db, user, 20),
     book(db, { user, seat }) {
       if (!SEATS.includes(seat)) throw new AppError('NO_SEAT', 'There is no such seat.');

@@ -7,13 +7,10 @@ import { jwtVerify, SignJWT } from 'jose';
 import { z } from 'zod';
 import { node, secret } from './node.ts';
 
-export type Login = { user: string; id: string; exp: number };
+export type Login = { user: string; salt: string; id: string; exp: number };
 const LOGIN_LIFETIME = '1h'; // No longer than an idempotency key lasts: a page repeats a click until its login ends.
-const Form = z.object({
-  name: z.string().regex(/^\w{1,24}$/),
-  password: z.string().min(8),
-  signUp: z.string().optional(),
-});
+const Name = z.string().regex(/^\w{1,24}$/);
+const Form = z.object({ name: Name, password: z.string().min(8), signUp: z.string().optional() });
 
 const lastTwo: Promise<Buffer>[] = []; // Two hashes run at a time, because lol's log needs the thread pool too.
 async function hash(password: string, salt: string = randomUUID()) {
@@ -22,13 +19,14 @@ async function hash(password: string, salt: string = randomUUID()) {
   return `${salt}:${(await (lastTwo.at(-1) as Promise<Buffer>)).toString('hex')}`;
 }
 
-/** Returns the signed value of the cookie, or null if the name or the password is wrong. */
+/** Returns the signed value of the cookie, or null if the name or the password is wrong, or a new name is taken. */
 async function logIn({ name, password, signUp }: z.infer<typeof Form>) {
-  if (signUp) await node.commands.signUp({ name, passwordHash: await hash(password) }); // Keeps an existing user.
+  if (signUp && !(await node.commands.signUp({ name, passwordHash: await hash(password) }))) return null;
   const stored = await node.queries.passwordHash(name);
-  const offered = await hash(password, stored?.split(':')[0]);
+  const salt = stored?.split(':')[0];
+  const offered = await hash(password, salt);
   if (!stored || !timingSafeEqual(Buffer.from(offered), Buffer.from(stored))) return null;
-  const claims = new SignJWT({ user: name, id: randomUUID() }).setExpirationTime(LOGIN_LIFETIME);
+  const claims = new SignJWT({ user: name, salt, id: randomUUID() }).setExpirationTime(LOGIN_LIFETIME);
   return claims.setProtectedHeader({ alg: 'HS256' }).sign(secret);
 }
 
@@ -36,10 +34,12 @@ async function logIn({ name, password, signUp }: z.infer<typeof Form>) {
 export const isOwnOrigin = ({ headers: { origin, host } }: IncomingMessage) =>
   origin === `https://${host}` || origin === `http://${host}`;
 
-/** Returns null if the cookie is missing, forged or expired. */
+/** Returns null if the cookie is missing, forged or expired, or its user is deleted. Throws without a majority. */
 export async function loginOf({ headers }: IncomingMessage): Promise<Login | null> {
   const token = /(?:^|; )login=([^;]*)/.exec(headers.cookie ?? '')?.[1] ?? '';
-  return (await jwtVerify<Login>(token, secret, { algorithms: ['HS256'] }).catch(() => null))?.payload ?? null;
+  const claims = (await jwtVerify<Login>(token, secret, { algorithms: ['HS256'] }).catch(() => null))?.payload;
+  // The salt tells this account from a later one with the same name.
+  return claims && (await node.queries.passwordHash(claims.user))?.startsWith(`${claims.salt}:`) ? claims : null;
 }
 
 export const login = express.Router();

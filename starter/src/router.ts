@@ -9,7 +9,7 @@ const SHOWN = new Set(['NO_MONEY', 'NO_SEAT', 'TAKEN', 'NOT_YOURS', 'LOGGED_OUT'
 export const isRefusal = (error: unknown): error is AppError => error instanceof AppError && SHOWN.has(error.appCode);
 const isTemporary = (error: AppError) => error.retryable || error.appCode === 'VERSION_PENDING';
 
-const { router, procedure } = initTRPC.context<{ user: string }>().create({
+const { router, procedure } = initTRPC.context<{ user: string; checkLogin: () => Promise<{ id: string }> }>().create({
   errorFormatter: ({ shape, error: { cause } }) => ({
     code: shape.code,
     message: isRefusal(cause) ? cause.message : 'Something went wrong.',
@@ -23,6 +23,7 @@ const seatClick = click.input(z.object({ seat: z.string().max(8) }));
 const once = (user: string, key: string) => ({ idempotencyKey: `${user}/${key}` });
 
 export const api = router({
+  heartbeat: procedure.query(async ({ ctx }) => (await ctx.checkLogin()).id),
   view: procedure.subscription(({ ctx: { user }, signal }) => node.watch.view({ user }, { signal })),
   topUp: click.mutation(({ ctx: { user }, input: { key } }) => node.commands.topUp({ user }, once(user, key))),
   book: seatClick.mutation(({ ctx: { user }, input: { key, seat } }) =>

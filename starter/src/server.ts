@@ -31,15 +31,17 @@ applyWSSHandler({
   keepAlive: { enabled: true },
   onError: ({ error }) => isRefusal(error.cause) || console.error(error),
   async createContext({ req, res: ws }) {
-    const current = await loginOf(req);
     // A page keeps the login with which it was loaded. When that ends, the code 4401 makes it reload.
-    if (!current || req.url !== `/trpc/${current.id}`) {
+    async function checkLogin() {
+      const current = await loginOf(req);
+      if (current && req.url === `/trpc/${current.id}`) return current;
       ws.close(4401);
       throw new AppError('LOGGED_OUT', 'Log in again.');
     }
-    const expiry = setTimeout(() => ws.close(4401), current.exp * 1000 - Date.now());
+    const { user, exp } = await checkLogin();
+    const expiry = setTimeout(() => ws.close(4401), exp * 1000 - Date.now());
     ws.on('close', () => clearTimeout(expiry));
-    return { user: current.user };
+    return { user, checkLogin };
   },
 });
 

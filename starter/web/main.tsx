@@ -20,4 +20,4 @@ const form = (
     <input type="submit" value="Sign up" name="signUp" className="outline" />
   </form>
 );
-createRoot(document.getElementById('root') as HTMLElement).render(login ? <Seats user={login.user} /> : form);
+createRoot(document.getElementById('root') as HTMLElement).render(login ? <Seats {...login} /> : form);

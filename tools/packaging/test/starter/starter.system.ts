@@ -1,14 +1,15 @@
 // The starter as its chapter installs it, outside the checkout, on three processes.
+import { spawn } from 'node:child_process';
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { ends, until } from '@lolraft/tool-process-kit';
+import { ends, freePort, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { WebSocket } from 'ws';
 import type { Project } from '../support/project.js';
 import { Balancer } from './support/balancer.js';
-import { addColumn, emptyProject, install } from './support/chapter.js';
+import { addColumn, edit, emptyProject, install } from './support/chapter.js';
 import { IDS, Nodes, SECRET } from './support/nodes.js';
 import { PASSWORD, useReconnectingBrowser, Visitor } from './support/visitor.js';
 
@@ -27,6 +28,8 @@ const COUNT_HASHES = `
     });
   };
   require('node:module').syncBuiltinESMExports();`;
+/** Gives two users a name in calls that makes those fail: one that has no row, and one that is no string. */
+const FAULTY_USER = "{ user: { ghost: 'nobody', invalid: { name: 'ghost' } }[user] ?? user, checkLogin }";
 const failureOf = (promise: Promise<unknown>): Promise<string> => promise.then(() => 'no failure', String);
 
 describe('the starter', function () {
@@ -39,10 +42,12 @@ describe('the starter', function () {
     project = emptyProject();
     nodes = await new Nodes().add(...IDS);
     await install(project);
+    edit(project, 'src/server.ts', '{ user, checkLogin }', FAULTY_USER);
     // The first build runs from a copy, so that the next can be built meanwhile.
     await project.sh(
       'npm run build; mkdir ../v1; cp -R package.json dist drizzle ../v1; ln -s ../app/node_modules ../v1',
     );
+    edit(project, 'src/server.ts', FAULTY_USER, '{ user, checkLogin }');
     startScript = JSON.parse(readFileSync(project.path('package.json'), 'utf8')).scripts.start;
     await nodes.startAll((node) => nodes.command(node, project.path('../v1'), startScript));
     for (const id of IDS) await nodes.ready(id);
@@ -92,8 +97,18 @@ describe('the starter', function () {
         redirect: 'manual',
       });
 
-    function cookieOf(user: unknown, seconds = 600, secret = SECRET): string {
-      const parts = [{ alg: 'HS256' }, { user, id: 'x', exp: Math.ceil(Date.now() / 1000) + seconds }];
+    const salts = new Map<string, string>();
+    before(async () => {
+      for (const name of ['cleo', 'dora', 'emil', 'ghost', 'invalid']) {
+        const cookie = (await post({ name, password: PASSWORD, signUp: 'yes' })).headers.get('set-cookie')!;
+        const login = await fetch(`${origin()}/login`, { headers: { cookie } });
+        salts.set(name, ((await login.json()) as { salt: string }).salt);
+      }
+    });
+
+    function cookieOf(user: string, seconds = 600, secret = SECRET): string {
+      const exp = Math.ceil(Date.now() / 1000) + seconds;
+      const parts = [{ alg: 'HS256' }, { user, salt: salts.get(user), id: 'x', exp }];
       const text = parts.map((part) => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.');
       return `login=${text}.${createHmac('sha256', secret).update(text).digest('base64url')}`;
     }
@@ -114,7 +129,7 @@ describe('the starter', function () {
     const closeCode = async (socket: WebSocket): Promise<unknown> => (await ends(once(socket, 'close'), 'close'))[0];
 
     it('gives a cookie only for the right password, and only to its own pages', async () => {
-      const form = { name: 'cleo', password: PASSWORD };
+      const form = { name: 'carl', password: PASSWORD };
       const cookie = (await post({ ...form, signUp: 'yes' })).headers.get('set-cookie');
       expect(cookie).to.match(/^login=.*; HttpOnly; SameSite=Strict$/);
       for (const wrong of [
@@ -134,6 +149,7 @@ describe('the starter', function () {
     it('closes a socket without a valid login, when the login expires, and after a large message', async () => {
       for (const cookie of ['', cookieOf('cleo', 600, 'another secret'), cookieOf('cleo', -5), cookieOf('cleo', 2)])
         expect(await closeCode(await open(cookie)), cookie).to.equal(4401);
+      expect(await closeCode(await open(cookieOf('nobody')))).to.equal(4401);
       expect(await closeCode(await open(cookieOf('cleo'), { id: 'earlier' }))).to.equal(4401);
       const socket = await open(cookieOf('cleo'));
       socket.send('x'.repeat(20_000));
@@ -170,7 +186,7 @@ describe('the starter', function () {
       await logs(/IDEMPOTENCY_KEY_REUSED/);
 
       // Neither the schema nor SQLite accepts this name.
-      const invalid = await open(cookieOf({ name: 'ghost' }));
+      const invalid = await open(cookieOf('invalid'));
       expect(JSON.parse(await call(invalid, 'topUp', { key: '1' })).error).to.deep.equal(hidden);
       const errors: unknown[] = [];
       invalid.on('message', (message: Buffer) => errors.push(JSON.parse(String(message)).error));
@@ -181,7 +197,6 @@ describe('the starter', function () {
     });
 
     it('runs only the listed commands, as the user of the login, with keys for each user', async () => {
-      for (const name of ['dora', 'emil']) await post({ name, password: PASSWORD, signUp: 'yes' });
       const [dora, emil] = [await open(cookieOf('dora')), await open(cookieOf('emil'))];
       for (const socket of [dora, emil]) expect(await call(socket, 'topUp', { key: '1' })).to.include('"result"');
       expect(await call(emil, 'book', { key: '2', seat: 'E6' })).to.include('"result"');
@@ -198,6 +213,119 @@ describe('the starter', function () {
 
   describe('in Chromium', () => {
     const browser = useReconnectingBrowser();
+
+    const urlOf = (cluster: Nodes): string => `http://127.0.0.1:${cluster.node('n1').httpPort}`;
+    async function customer(name: string, url = urlOf(nodes)): Promise<Visitor> {
+      const visitor = new Visitor(await browser.open(url), name);
+      await visitor.submit('Sign up');
+      await visitor.click(ADD);
+      await visitor.has(20, 'none yet');
+      return visitor;
+    }
+
+    it('books once after a double click, whether its second half comes before or after the response', async () => {
+      const fay = await customer('fay');
+      const seat = (name: string) => fay.page.getByRole('button', { name });
+      await fay.click('E4');
+      await fay.has(10, 'E4');
+      await fay.page.mouse.down({ clickCount: 2 });
+      await fay.page.mouse.up({ clickCount: 2 });
+      await seat('E5').evaluate((button: { click(): void }) => {
+        button.click();
+        queueMicrotask(() => button.click());
+      });
+      await fay.has(0, 'E4, E5');
+      expect(await fay.page.getByRole('alert').innerText()).to.equal('');
+      await fay.click('E4', 'E5');
+      await fay.has(20, 'none yet');
+    });
+
+    it('shows the login of the browser in each tab', async () => {
+      const gus = await customer('gus');
+      const other = new Visitor(await gus.page.context().newPage(), 'hal');
+      await other.page.goto(urlOf(nodes));
+      await other.click('Log out gus');
+      await gus.sees('Book a seat');
+      await other.submit('Sign up');
+      for (const tab of [gus, other]) await tab.sees('Log out hal');
+      await gus.has(0, 'none yet');
+    });
+
+    it('refuses a second sign-up with the same name and password', async () => {
+      const ida = await customer('ida');
+      await ida.click('Log out ida');
+      await ida.submit('Sign up');
+      await ida.sees('that name is taken');
+    });
+
+    it('logs out a deleted user, also if the name has a new account', async () => {
+      const jon = await customer('jon');
+      // This cluster has the same secret, and no users.
+      await using empty = await new Nodes().add('n1');
+      await empty.startAll((node) => empty.command(node, project.path('../v1'), startScript));
+      await empty.ready('n1');
+      const returning = new Visitor(await browser.open(urlOf(empty)), 'jon');
+      await returning.page.context().addCookies(await jon.page.context().cookies());
+      await returning.page.reload();
+      await returning.sees('Book a seat');
+      await customer('jon', urlOf(empty));
+      await returning.page.reload();
+      await returning.sees('Book a seat');
+    });
+
+    it('does not say "Live" without a majority', async () => {
+      const kim = await customer('kim');
+      const others = nodes.nodes.filter(({ id }) => id !== 'n1');
+      for (const { process } of others) process?.pause();
+      try {
+        await kim.sees('Reconnecting');
+      } finally {
+        for (const { process } of others) process?.resume();
+      }
+      await kim.has(20, 'none yet');
+    });
+
+    it('counts a click once if the development server is killed, and the page reloads', async () => {
+      const PORT = String(await freePort());
+      async function serve() {
+        // In a process group of its own, because npm starts a shell, which starts tsx, which starts the server.
+        const options = { cwd: project.folder, env: { ...project.env, PORT }, detached: true };
+        const server = spawn('npm', ['run', 'dev'], options);
+        const closed = once(server, 'close');
+        let output = '';
+        for (const stream of [server.stdout, server.stderr]) stream.on('data', (bytes) => (output += String(bytes)));
+        const signal = (name: NodeJS.Signals) => process.kill(-server.pid!, name);
+        return {
+          signal,
+          ready: () =>
+            until(
+              () => output.includes('Open http:'),
+              () => `it serves:\n${output}`,
+            ),
+          async [Symbol.asyncDispose]() {
+            signal('SIGKILL');
+            await closed;
+          },
+        };
+      }
+      let lea: Visitor;
+      {
+        await using first = await serve();
+        await first.ready();
+        lea = await customer('lea', `http://127.0.0.1:${PORT}`);
+        first.signal('SIGSTOP');
+        await lea.click('A1', ADD);
+      }
+      await lea.sees('Your clicks are kept');
+      // The old page must not deliver the clicks before Vite reloads it.
+      await lea.page.evaluate('WebSocket.prototype.send = () => {}');
+      await using second = await serve();
+      await second.ready();
+      await lea.has(30, 'A1');
+      await lea.page.reload();
+      await lea.has(30, 'A1');
+      await lea.page.close();
+    });
 
     it('counts each click once, and shows each user only their own and newer data, through kills and a deploy', async () => {
       using annsWay = new Balancer(nodes);

@@ -72,9 +72,14 @@ export class Payer {
   async run(signal: AbortSignal): Promise<void> {
     this.#isFinishing = false;
     const origin = this.#origin;
-    const body = new URLSearchParams({ name: this.name, password: PASSWORD, signUp: 'yes' });
-    const response = await fetch(`${origin}/login`, { method: 'POST', body, headers: { origin }, redirect: 'manual' });
-    const headers = { cookie: response.headers.get('set-cookie') ?? expect.fail(`${this.name} cannot sign up`) };
+    const submit = async (more: object): Promise<string | null> => {
+      const body = new URLSearchParams({ name: this.name, password: PASSWORD, ...more });
+      const options = { method: 'POST', body, headers: { origin }, redirect: 'manual' } as const;
+      return (await fetch(`${origin}/login`, options)).headers.get('set-cookie');
+    };
+    // After an earlier run, the account exists.
+    const cookie = (await submit({ signUp: 'yes' })) ?? (await submit({}));
+    const headers = { cookie: cookie ?? expect.fail(`${this.name} cannot log in`) };
     const { id } = (await (await fetch(`${origin}/login`, { headers })).json()) as { id: string };
     while (!this.#isDone) {
       await until(() => this.mayConnect || signal.aborted, `${this.node} is back`, 600_000);
