@@ -118,7 +118,10 @@ export type CompleteMigration<Old, S, Mapped> = [Mapped] extends [never]
 
 /** How long the results of idempotency keys are kept. */
 export interface IdempotencyOptions {
-  /** Milliseconds for which a key lasts after its first command. Downtime may not count. Default: 3,600,000. */
+  /**
+   * Milliseconds for which a key lasts after its first command. Downtime may not count. By default, a key lasts an
+   * hour at least, and up to a week while there is space.
+   */
   readonly ttl?: number | undefined;
   /**
    * Bytes of all keys and results of one group, at which new keys get `TOO_MANY_KEYS`. A key counts as 122 bytes and

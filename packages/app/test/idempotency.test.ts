@@ -2,6 +2,7 @@ import { rejects } from 'node:assert/strict';
 import { expect } from 'chai';
 import { asReleased } from '../src/define-app.js';
 import { AppError, defineApp, type IdempotencyOptions } from '../src/index.js';
+import { freeSpace, idempotencyOf, spareKeysOf } from '../src/machine/idempotency.js';
 import { encodeMessage } from '../src/machine/messages.js';
 import { encode } from '../src/state/codec.js';
 import { AppCluster, HOUR } from './support/cluster.js';
@@ -127,8 +128,8 @@ describe('an idempotency key', () => {
     expect(call(log, 'a', 'later')).to.equal(undefined);
   });
 
-  it('expires after an hour and not before, and later commands delete it', () => {
-    const log = new TestLog(counter());
+  it('expires after its ttl and not before, and later commands delete it', () => {
+    const log = new TestLog(counter({ ttl: HOUR }));
     for (let i = 0; i < 100; i++) call(log, `key ${i}`);
     log.date += HOUR - 1;
     expect(call(log, 'key 0')).to.equal(1);
@@ -141,6 +142,62 @@ describe('an idempotency key', () => {
     log.date += HOUR;
     log.call('add');
     expect([log.machine.tasks.results.bytes, log.machine.tasks.digest]).to.deep.equal([0, 0]);
+  });
+
+  it('lasts a week without a ttl, also on a replica with other settings', () => {
+    const log = new TestLog(counter());
+    call(log, 'a');
+    log.date += 7 * 24 * HOUR - 1;
+    expect([log.call('add'), call(log, 'a')]).to.deep.equal([2, 1]);
+    expect(log.replay(counter({ ttl: 1 })).responses).to.deep.equal(log.responses);
+    log.date += 1;
+    log.call('add');
+    expect([log.machine.tasks.results.bytes, call(log, 'a')]).to.deep.equal([0, 4]);
+  });
+
+  it('goes after its hour for an erasure, for a new key, and beyond a quarter of maxBytes', () => {
+    const log = new TestLog(counter({ maxBytes: 2_000 }));
+    const fill = (prefix: string) => Array.from({ length: 17 }, (_, i) => ((log.date += 1), call(log, prefix + i)));
+    const expired = () => log.machine.tasks.results.expiredAt(log.date).bytes;
+    fill('a');
+    log.date += HOUR;
+    log.call('add');
+    expect(expired()).to.be.within(400, 500);
+    expect([call(log, 'a16'), log.replica.report().limits?.idempotency?.used]).to.deep.equal([17, 0]);
+    fill('b');
+    expect(expired()).to.equal(0);
+    log.date += HOUR;
+    const young = call(log, 'young');
+    log.operate({ type: 'expireKeys' });
+    expect([log.machine.tasks.byId.size, call(log, 'young')]).to.deep.equal([1, young]);
+  });
+
+  it('goes after its hour if memory is scarce, and causes no warning meanwhile', async () => {
+    await using cluster = new AppCluster(counter(), 1);
+    cluster.heaps.set('n1', 1_600_000);
+    await cluster.start();
+    const { replica } = cluster.node('n1');
+    const memory = () => replica.report().memory!;
+    for (let i = 0; memory().used < 0.8 * memory().limit; i++)
+      await cluster.client.commands.echo('x'.repeat(100), { idempotencyKey: `${i}` });
+    await cluster.pass(HOUR);
+    await cluster.client.commands.add();
+    expect(memory().used).to.be.below(1_000);
+    await cluster.client.commands.add();
+    expect(replica.machine.tasks.heapBytes / memory().limit).to.be.below(0.5);
+  });
+
+  it('makes room in a full shard key with the spare keys of that shard key alone', () => {
+    const { machine } = new TestLog(counter()).begin();
+    const put = (key: string, id: string, expires: number, length: number) =>
+      machine.tasks.put({ kind: 'result', id, key, call: 0, expires, text: 'x'.repeat(length) });
+    const { now } = machine.meta;
+    put('other', '=a', now - 2, 1);
+    put('full', '=a', now - 1, 200_000);
+    put('full', '=b', now + 1, 200_000);
+    const info = { index: 1, now, seed: '', key: 'full', maxExpired: 256, spareKeys: spareKeysOf(undefined, true) };
+    expect(freeSpace(machine, idempotencyOf('c', 'add', 'null'), info)).to.equal(undefined);
+    expect([...machine.tasks.byId.values()].map(({ key, id }) => key + id)).to.deep.equal(['full=b', 'other=a']);
   });
 
   it('is refused if the memory is full, and no key is forgotten for it', () => {

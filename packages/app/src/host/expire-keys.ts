@@ -12,7 +12,7 @@ interface Replica {
   readonly host: AppHost | undefined;
 }
 
-/** See `RaftApp.prepareErasure`. Otherwise only commands delete expired idempotency keys, a few at a time. */
+/** See `RaftApp.prepareErasure`. It deletes all expired idempotency keys, also the spare ones. */
 export async function expireKeys(replica: Replica, signal: AbortSignal): Promise<void> {
   const { machine, entries, host } = replica;
   const firstExpiry = (): number => machine.tasks.results.oldest?.expires ?? Infinity;

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import type { SpareKeys } from './idempotency.js';
 import type { Context, DeclaredApp, EmitOptions } from '../declaration.js';
 import { bugError, invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
@@ -36,6 +37,8 @@ export interface CommandInfo {
   readonly ordering?: boolean | undefined;
   /** The most expired results that the command may delete, if its entry has to list them. */
   readonly maxExpired?: number | undefined;
+  /** Only at the leader of a log of changes. Without it, an expired idempotency key counts as deleted. */
+  readonly spareKeys?: SpareKeys | undefined;
 }
 
 /** The context of one command. It collects the command's timers and effects, which count only if it succeeds. */

@@ -50,8 +50,13 @@ export function dateAfter({ now }: Meta, entry: Entry): number {
   return behind < 0 || behind > MAX_CLOCK_SKEW ? entry.now : now;
 }
 
-/** Gives the state the date of an entry. @param maxExpired see `CommandInfo`. */
-export function beginEntry(target: Target, entry: Entry, index: number, maxExpired?: number): CommandInfo {
+/** Gives the state the date of an entry. */
+export function beginEntry(
+  target: Target,
+  entry: Entry,
+  index: number,
+  { maxExpired, spareKeys }: Pick<CommandInfo, 'maxExpired' | 'spareKeys'> = {},
+): CommandInfo {
   const now = dateAfter(target.meta, entry);
   const keyClock = keyClockAfter(target.meta, entry);
   if (keyClock !== target.meta.keyClock) target.meta = { ...target.meta, now, keyClock };
@@ -59,7 +64,7 @@ export function beginEntry(target: Target, entry: Entry, index: number, maxExpir
   const { seed, key, ordering } = entry;
   const storesResult = entry.type === 'command' && entry.idempotency !== undefined;
   const trace = entry.type === 'command' ? entry.trace : undefined;
-  return { index, now, seed, key, trace, ordering, storesResult, maxExpired };
+  return { index, now, seed, key, trace, ordering, storesResult, maxExpired, spareKeys };
 }
 
 /** The response for an outcome that is no result. */
@@ -93,7 +98,7 @@ export function evaluate(target: Target, commands: Commands, entry: Entry, input
       runNow(tasks, entry, info);
       return undefined;
     case 'expireKeys':
-      return freeSpace(target, undefined, info);
+      return freeSpace(target, undefined, { ...info, spareKeys: undefined });
     case 'init':
       return undefined;
     default:

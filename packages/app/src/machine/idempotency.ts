@@ -1,10 +1,15 @@
-// The rules of idempotency keys. They read only the entry and the replicated state.
+// The rules of idempotency keys. They read only the entry, the replicated state, and `CommandInfo.spareKeys`.
+//
+// A key is certain to last until it expires. After that it is spare: without an explicit `ttl`, it still answers, and
+// stays while there is space. Only the leader of a log of changes decides that, and its entries carry the deletes. So
+// the replicas need not know of spare keys.
 import { createHash } from 'node:crypto';
 import { AppError } from '@lolraft/raft-core';
 import type { IdempotencyOptions } from '../declaration.js';
 import { invalidValue, isUnexpected } from '../errors.js';
 import { hashEncoded, hashText } from '../state/digest.js';
 import { jsonCopyOf } from '../state/json-copy.js';
+import { encodeKey } from '../state/keys.js';
 import type { CommandInfo } from './context.js';
 import { keyTime } from './key-clock.js';
 import type { Idempotency } from './messages.js';
@@ -12,12 +17,25 @@ import { MAX_BYTES_OF_SHARD_KEY, MAX_STORED_ERROR, type StoredResult } from './s
 import type { Contents } from './snapshot.js';
 
 const DEFAULT_TTL = 3_600_000;
+/** Milliseconds for which a key may be spare: the rest of a week. */
+const SPARE_TIME = 7 * 24 * 3_600_000 - DEFAULT_TTL;
 export const DEFAULT_MAX_BYTES = 64 * 1024 * 1024;
 
 /** @limit Bytes of the result of a command with an idempotency key. A larger one fails the command. */
 const MAX_RESULT_BYTES = 64 * 1024;
 /** A command deletes this many expired results, and more only to free space for its own. */
 const EXPIRED_PER_COMMAND = 64;
+
+/** How long the leader keeps expired keys, and how many bytes of them. */
+export interface SpareKeys {
+  readonly time: number;
+  readonly maxBytes: number;
+}
+
+export function spareKeysOf(options: IdempotencyOptions | undefined, hasMemory: boolean): SpareKeys | undefined {
+  if (options?.ttl !== undefined) return undefined;
+  return { time: SPARE_TIME, maxBytes: hasMemory ? (options?.maxBytes ?? DEFAULT_MAX_BYTES) / 4 : 0 };
+}
 
 /**
  * What the leader records of a key.
@@ -39,7 +57,7 @@ export function firstOutcome(
   info: CommandInfo,
 ): string | AppError | undefined {
   const stored = tasks.record(info.key ?? '', id);
-  if (stored?.kind !== 'result' || stored.expires <= keyTime(meta)) return undefined;
+  if (stored?.kind !== 'result' || stored.expires + (info.spareKeys?.time ?? 0) <= keyTime(meta)) return undefined;
   const isCopy = meta.keyClock !== undefined && stored.call === jsonCall;
   if (stored.call !== call && !isCopy)
     return new AppError(
@@ -61,15 +79,32 @@ export function freeSpace(
   const isFull = (): boolean => results.bytes >= (idempotency?.maxBytes ?? Infinity);
   const isKeyFull = (): boolean =>
     idempotency !== undefined && info.key !== undefined && results.bytesOf(info.key) >= MAX_BYTES_OF_SHARD_KEY;
-  for (let count = 0; count < EXPIRED_PER_COMMAND || isFull() || isKeyFull(); count++) {
+  const { spareKeys, key = '' } = info;
+  const mayStay = ({ expires }: StoredResult): boolean =>
+    spareKeys !== undefined &&
+    expires + spareKeys.time > keyTime(meta) &&
+    results.expiredAt(keyTime(meta)).bytes <= spareKeys.maxBytes;
+  // The spare keys of other shard keys would free no space for this one.
+  const own = spareKeys !== undefined && isKeyFull() ? expiredOf({ meta, tasks }, key).slice(0, info.maxExpired) : [];
+  for (const { id } of own) tasks.delete(key, id);
+  for (let count = own.length; count < EXPIRED_PER_COMMAND || isFull() || isKeyFull(); count++) {
     const { oldest } = results;
     if (oldest === undefined || oldest.expires > keyTime(meta)) break;
     // The next commands delete the rest.
     if (count === info.maxExpired) return undefined;
+    if (!isFull() && mayStay(oldest)) break;
     tasks.delete(oldest.key, oldest.id);
   }
   if (isFull()) return tooManyKeys('have reached idempotency.maxBytes of the app', 'raise that');
   return isKeyFull() ? tooManyKeys('of this shard key take 256 KiB', 'use more shard keys') : undefined;
+}
+
+/** The expired results of a shard key, the oldest first. */
+function expiredOf({ meta, tasks }: Pick<Contents, 'meta' | 'tasks'>, key: string): StoredResult[] {
+  return tasks.byId
+    .getRange(encodeKey([key, '=']), encodeKey([key, '>']))
+    .flatMap(([, record]) => (record.kind === 'result' && record.expires <= keyTime(meta) ? record : []))
+    .sort((a, b) => a.expires - b.expires);
 }
 
 function tooManyKeys(problem: string, advice: string): AppError {

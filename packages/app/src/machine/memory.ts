@@ -1,6 +1,7 @@
 // How much of the heap the state of an app takes, and may take.
 import { sizeText } from '@lolraft/raft-core/internal';
 import type { Usage } from '../status.js';
+import { keyTime } from './key-clock.js';
 import type { Contents } from './snapshot.js';
 
 /** The error code of a command that would grow a state beyond its limit. */
@@ -34,6 +35,11 @@ export function heapBytesOfState({ fields, tables }: Contents['state']): number 
 
 export function memoryUsedBy({ state, tasks }: Contents): number {
   return heapBytesOfState(state) + tasks.heapBytes;
+}
+
+/** Without the expired idempotency keys, which commands delete when memory gets scarce. */
+export function memoryNeededBy(contents: Contents): number {
+  return memoryUsedBy(contents) - contents.tasks.results.expiredAt(keyTime(contents.meta)).heapBytes;
 }
 
 /** It has no exact use, because a node logs each new text of a problem. */

@@ -52,15 +52,24 @@ export class ResultIndex {
   #byExpiry = newTree<Position, StoredResult>(byExpiry);
   #bytesByKey = newTree<string, number>(compareStrings);
   /** The sizes of the results that expire after `time`. Expired ones stay until a command deletes them. */
-  readonly #unexpired = { time: -Infinity, bytes: 0, byKey: new KeySizes(MAX_BYTES_OF_SHARD_KEY) };
+  #unexpired = { time: -Infinity, bytes: 0, heapBytes: 0 };
+  #unexpiredByKey: KeySizes | undefined = new KeySizes(MAX_BYTES_OF_SHARD_KEY);
+  #heapBytes = 0;
+  readonly #heapBytesOf: (result: StoredResult) => number;
 
-  /** It takes constant time. The copy is for evaluating commands, so it has no `unexpiredAt`. */
+  constructor(heapBytesOf: (result: StoredResult) => number) {
+    this.#heapBytesOf = heapBytesOf;
+  }
+
+  /** It takes constant time. The copy is for evaluating commands, so it has no `largestShardKey`. */
   clone(): ResultIndex {
-    const copy = new ResultIndex();
+    const copy = new ResultIndex(this.#heapBytesOf);
     copy.bytes = this.bytes;
     copy.#byExpiry = this.#byExpiry.clone();
     copy.#bytesByKey = this.#bytesByKey.clone();
-    copy.#unexpired.time = Infinity;
+    copy.#heapBytes = this.#heapBytes;
+    copy.#unexpired = { ...this.#unexpired };
+    copy.#unexpiredByKey = undefined;
     return copy;
   }
 
@@ -73,35 +82,50 @@ export class ResultIndex {
     return this.#bytesByKey.get(shardKey) ?? 0;
   }
 
-  /** It reads only the results that expire between `time` and that of the last call. */
   unexpiredAt(time: number): { readonly bytes: number; readonly largestShardKey: number } {
+    this.advanceTo(time);
+    return { bytes: this.#unexpired.bytes, largestShardKey: this.#unexpiredByKey?.largest ?? 0 };
+  }
+
+  expiredAt(time: number): { readonly bytes: number; readonly heapBytes: number } {
+    this.advanceTo(time);
+    return { bytes: this.bytes - this.#unexpired.bytes, heapBytes: this.#heapBytes - this.#unexpired.heapBytes };
+  }
+
+  /** It reads only the results that expire between `time` and that of the last call. */
+  advanceTo(time: number): void {
+    if (time === this.#unexpired.time) return;
     const unexpired = this.#unexpired;
     const [from, to, sign] = time < unexpired.time ? [time, unexpired.time, 1] : [unexpired.time, time, -1];
     for (const result of this.#byExpiry.values({ expires: from, id: '', key: '' })) {
       if (result.expires > to) break;
-      if (result.expires > from) this.#countUnexpired(result.key, sign * bytesOf(result));
+      if (result.expires > from) this.#countUnexpired(result, sign);
     }
     unexpired.time = time;
-    return { bytes: unexpired.bytes, largestShardKey: unexpired.byKey.largest };
   }
 
   add(result: StoredResult): void {
     this.#byExpiry.set(result, result);
-    this.#count(result, bytesOf(result));
+    this.#count(result, 1);
   }
 
   delete(result: StoredResult): void {
     this.#byExpiry.delete(result);
-    this.#count(result, -bytesOf(result));
+    this.#count(result, -1);
   }
 
-  #countUnexpired(key: string, change: number): void {
+  #countUnexpired(result: StoredResult, sign: number): void {
+    const change = sign * bytesOf(result);
     this.#unexpired.bytes += change;
-    if (key !== '') this.#unexpired.byKey.add(key, change);
+    this.#unexpired.heapBytes += sign * this.#heapBytesOf(result);
+    if (result.key !== '') this.#unexpiredByKey?.add(result.key, change);
   }
 
-  #count({ key, expires }: StoredResult, change: number): void {
-    if (expires > this.#unexpired.time) this.#countUnexpired(key, change);
+  #count(result: StoredResult, sign: number): void {
+    const { key, expires } = result;
+    const change = sign * bytesOf(result);
+    if (expires > this.#unexpired.time) this.#countUnexpired(result, sign);
+    this.#heapBytes += sign * this.#heapBytesOf(result);
     const bytes = this.bytesOf(key) + change;
     this.bytes += change;
     if (bytes === 0) this.#bytesByKey.delete(key);

@@ -186,7 +186,7 @@ export class Tasks {
   /** @param original is copied in constant time, for evaluating commands. A copy has no queues and no digest. */
   constructor(original?: Tasks) {
     this.byId = original?.byId.clone() ?? newTree(compareStrings);
-    this.results = original?.results.clone() ?? new ResultIndex();
+    this.results = original?.results.clone() ?? new ResultIndex(heapBytesOfRecord);
     this.heapBytes = original?.heapBytes ?? 0;
     this.#isCopy = original !== undefined;
   }
