@@ -235,7 +235,9 @@ describe('a deploy', () => {
     await cluster.pass(MINUTE / 2);
     expect(cluster.node('n2').group.status()).to.include({ term, role: 'leader' });
     await cluster.pass(MINUTE);
-    expect(cluster.findLeader()?.id).to.equal('n1');
+    expect(cluster.findLeader()?.id).to.equal('n2');
+    await cluster.deploy(next, ['n1']);
+    await cluster.until(() => cluster.findLeader()?.id === 'n1', 'the priority counts again');
   });
 
   it('keeps the timers of a newer build until that leads again', async () => {
