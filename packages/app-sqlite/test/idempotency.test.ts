@@ -16,7 +16,7 @@ describe('an idempotency key in SQLite', () => {
     await rejects(call('b', conflict), { appCode: /^SQL/ });
     await cluster.commands.sql('DELETE FROM t');
     expect([await call('b', conflict), await call('b', conflict)]).to.deep.equal([[], []]);
-    await cluster.advance(3_599_999);
+    await cluster.advance(7 * 24 * 3_600_000 - 1);
     expect(await call('a', INSERT)).to.deep.equal([[1]]);
     await cluster.advance(1);
     expect(await call('a', INSERT)).to.deep.equal([[2]]);

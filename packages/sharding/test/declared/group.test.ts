@@ -63,8 +63,9 @@ describe('a group of a declared app', () => {
     const range = { from: '', to: 'm' };
     target.shard.importKeys(range, source.piece(range), { index: 1, time: 200 * MINUTE, exportTime: 520 * MINUTE });
     joined.shard.joinKeys(target.piece());
-    expect([239, 240].map((time) => deposit(target, 'fig', time))).to.deep.equal([1, 2]);
-    expect([900, 939, 940].map((time) => deposit(joined, 'fig', time))).to.deep.equal([1, 1, 2]);
+    const spare = 7 * 24 * 60 - 60;
+    expect([239, 240].map((time) => deposit(target, 'fig', spare + time))).to.deep.equal([1, 2]);
+    expect([900, spare + 939, spare + 940].map((time) => deposit(joined, 'fig', time))).to.deep.equal([1, 1, 2]);
   });
 
   it('keeps the idempotency keys of a shard key small enough to move, apart from its timers', () => {
@@ -96,7 +97,7 @@ describe('a group of a declared app', () => {
     fire();
     fire();
     expect(group.query('balance', 'fig')).to.equal(1);
-    for (const logTime of [0, 7_200_000]) {
+    for (const logTime of [0, 8 * 24 * 3_600_000]) {
       group.shard.replica.entries.attach({ logTime: () => logTime } as AppHost);
       group.call('deposit', { owner: 'pear', amount: 1 });
     }
