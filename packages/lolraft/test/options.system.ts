@@ -94,6 +94,15 @@ describe('the options of start', function () {
     expect(await early).to.equal(1);
   });
 
+  it('end a call after 10 s at a node that has restarted without a majority', async () => {
+    const members = await freeMembers(['n1', 'n2']);
+    const both = await Promise.all(['n1', 'n2'].map((id) => nodes.start(counter, { id, members })));
+    await both[0]!.commands.add(1);
+    await Promise.all(both.map((node) => node.close()));
+    const node = await nodes.start(counter, { id: 'n1', members });
+    expect((await failure(node.commands.add(1))).code).to.equal('DEADLINE_EXCEEDED');
+  });
+
   it('apply an explicit timeout to every call', async () => {
     const node = await nodes.start(counter, { members: await freeMembers(['n1', 'n2']), timeout: 20 });
     expect((await failure(node.commands.add(1))).code).to.equal('DEADLINE_EXCEEDED');

@@ -20,7 +20,8 @@ const MAX_WAITING = 100;
 
 /** What the group of a node shows of its start. */
 export interface Standing {
-  readonly hasLeader: boolean;
+  /** Whether its store has ever had a leader, also before this start. */
+  readonly hasHadLeader: boolean;
   readonly isMember: boolean;
   /** Why the group has stopped. */
   readonly failure: RaftError | undefined;
@@ -29,8 +30,8 @@ export interface Standing {
 /**
  * The client of a node. A call without a timeout of its own may wait for the start of the node in two ways:
  *
- * - The first members of a cluster may start minutes apart. So a call that begins before the node has seen a leader has
- *   no timeout.
+ * - The first members of a cluster may start minutes apart. So a call has no timeout if it begins while the node's
+ *   store has never had a leader.
  * - The certificate of a new node may write only once the node is a member. So a refused write waits for that.
  *
  * A removed node sees no leader and is never added, so its removal ends both waits.
@@ -52,9 +53,9 @@ export class NodeClient extends RaftClient {
   }
 
   /** Call it with the standing at the start, and after each change. */
-  follow({ hasLeader, isMember, failure }: Standing): void {
+  follow({ hasHadLeader, isMember, failure }: Standing): void {
     if (failure instanceof RemovedError) this.#removal.abort(failure);
-    else if (hasLeader) this.#isStarting = false;
+    else if (hasHadLeader) this.#isStarting = false;
     if (isMember || failure !== undefined) this.#releaseWrites();
   }
 

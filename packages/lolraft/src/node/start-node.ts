@@ -136,7 +136,9 @@ export async function startNode<C, R, Q, A>(
   const group = started.host.group(DEFAULT_GROUP);
   const follow = (): void => {
     const isMember = findMember(group.configuration, started.host.id) !== undefined;
-    client.follow({ hasLeader: group.status().leader !== undefined, isMember, failure: group.failure });
+    const { leader, lastTerm } = group.status();
+    // Only a leader writes an entry, and a new log has the term 0.
+    client.follow({ hasHadLeader: leader !== undefined || lastTerm > 0, isMember, failure: group.failure });
   };
   // The group may have stopped already, so its events alone do not suffice.
   follow();
