@@ -4,7 +4,7 @@ import { AppError, errorData } from '@lolraft/raft-core/client/internal';
 /** The error code of a call that has to wait for a deploy. A client retries such a call until its timeout. */
 export const VERSION_PENDING = 'VERSION_PENDING';
 
-/** The error code of a call that has not run, because other calls of its function have ended the process. */
+/** The error code of a call that has not run, because the guard refuses it for a while. See `Incidents`. */
 export const FUNCTION_SUSPENDED = 'FUNCTION_SUSPENDED';
 export const LIMIT_EXCEEDED = 'TIME_LIMIT_EXCEEDED';
 

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type { UnaryMethod } from '@lolraft/raft-core';
 import { expect } from 'chai';
+import { encodeChanges } from '../src/changes/entry.js';
 import { asReleased } from '../src/define-app.js';
 import { errorHook, type FailedCall } from '../src/guard/error-hook.js';
 import { type Incident, Incidents, type Notice } from '../src/guard/incidents.js';
@@ -206,6 +207,38 @@ describe('a time limit', () => {
     expect(await cluster.client.status()).to.include({ timers: 1, failures: 0 });
   });
 
+  it("knows a call by its client's input, whose hash stays out of the log", async () => {
+    let ids = 0;
+    const put = (_: unknown, value: string): string => value;
+    const input = { put: z.string().transform((text) => `${text} ${++ids}`) };
+    const incidents = new Incidents(undefined);
+    await using cluster = new AppCluster(defineApp({ ...changes, input, commands: { put } }), 1);
+    cluster.replicaOptions = { incidents };
+    await cluster.start();
+    await cluster.client.commands.put('a');
+    incidents.receive({
+      ...NOTICE,
+      code: `command put ${hashText(String(put))}`,
+      input: hashText(encode('a', () => '')),
+    });
+    expect((await rejection(cluster.client.commands.put('a'))).appCode).to.equal('FUNCTION_SUSPENDED');
+    expect(await cluster.client.commands.put('b')).to.match(/^b /);
+    const entry: Entry = { type: 'command', name: 'put', version: 1, now: 0, seed: '', inputHash: 7 };
+    expect(decodeMessage(encodeChanges(entry, {})).header).not.to.have.property('inputHash');
+  });
+
+  it('keeps a timer whose schema is refused', async () => {
+    const incidents = new Incidents(undefined);
+    const code = `schema loop ${hashText('undefined')}`;
+    for (const input of [1, 2]) incidents.add({ ...INCIDENT, code, input, date: Date.now() });
+    await using cluster = new AppCluster(defineApp({ ...changes, input: { loop: z.any() } }), 1);
+    cluster.replicaOptions = { incidents };
+    await cluster.start();
+    await cluster.client.commands.loopLater();
+    await cluster.pass(1_000);
+    expect(await cluster.client.status()).to.include({ timers: 1, failures: 0 });
+  });
+
   it('never refuses a logged command', async () => {
     const incidents = new Incidents(undefined);
     const code = `loggedCommand add ${hashText(String(calls.commands.add))}`;
@@ -227,11 +260,11 @@ describe('a time limit', () => {
     const { requests } = (await cluster.leader()).replica;
     const code = `schema put ${hashText('undefined')}`;
     incidents.receive({ ...NOTICE, code, input: hashText(encode(7, () => '')) });
-    expect((await rejection(cluster.client.commands.put(7))).appCode).to.equal('TIME_LIMIT_EXCEEDED');
+    expect((await rejection(cluster.client.commands.put(7))).appCode).to.equal('FUNCTION_SUSPENDED');
     // Only an entry reaches the table of sessions, which has the first result.
     const request = encodeMessage({ type: 'call', app: 'bugs', cluster: 'bugs', version: 1, name: 'put' }, '7');
     expect(decodeMessage<Entry>(requests.prepare(request)).header).to.nested.include({
-      'refusal.appCode': 'TIME_LIMIT_EXCEEDED',
+      'refusal.appCode': 'FUNCTION_SUSPENDED',
     });
   });
 
@@ -283,6 +316,17 @@ describe('the incidents of a node', () => {
     expect(refused({})).to.deep.equal([true, false]);
     expect(refused({}, { input: 2 })).to.deep.equal([true, true]);
     expect(refused({ code: 'corrected' }, { date: Date.now() - 700_000 })).to.deep.equal([false, false]);
+  });
+
+  it('fail a timer only for its own runs, and for two if one may be the fault of the node', () => {
+    const fails = (...list: Partial<Incident>[]): boolean | undefined => {
+      const incidents = new Incidents(undefined);
+      for (const each of list) incidents.add({ ...INCIDENT, date: Date.now(), ...each });
+      return incidents.refusal('a', 1, 1_000)?.failsTimer;
+    };
+    const slow = { cause: 'slow' } as const;
+    expect([fails(slow), fails({ input: 2 }, { input: 3 })]).to.deep.equal([false, false]);
+    expect([fails(slow, slow), fails({ cause: 'overrun' }), fails({})]).to.deep.equal([true, true, true]);
   });
 
   it('never refuse a call because others have exceeded their limit', () => {

@@ -39,10 +39,10 @@ type Method<Input, Options, Result> = undefined extends Input
  *
  * - `COMMAND_FAILED`, `QUERY_FAILED`: The function has thrown something other than an `AppError`. One node logs its
  *   stack.
- * - `TIME_LIMIT_EXCEEDED`: The call has run for too long or has nearly filled the heap, now or a short while ago.
- *   Correct it, split its work, or raise `timeLimits` of the app.
- * - `FUNCTION_SUSPENDED`: Other calls of this function have lately ended the node's process. Correct it, or
- *   retry later.
+ * - `TIME_LIMIT_EXCEEDED`: The call has run for too long or has nearly filled the heap. Correct it, split its work, or
+ *   raise `timeLimits` of the app.
+ * - `FUNCTION_SUSPENDED`: The call has not run, because it has lately exceeded its limit or blocked a node, or calls of
+ *   its function have ended the node's process. Correct it, or retry after `data.seconds`.
  * - `INVALID_INPUT`: The schema has refused the input, has thrown, or is asynchronous.
  * - `INVALID_VALUE`, `INVALID_KEY`: A value or the key of a row cannot be stored. The message says which.
  * - `ASYNC_FUNCTION`: The function has returned a promise or a statement that has not run, or a migration has created a

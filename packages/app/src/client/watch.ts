@@ -1,6 +1,6 @@
 import type { ErrorCode } from '@lolraft/raft-core';
 import { AppError, RaftError, systemClock, waitFor, backoff, onAbort } from '@lolraft/raft-core/client/internal';
-import { VERSION_PENDING } from '../errors.js';
+import { FUNCTION_SUSPENDED, VERSION_PENDING } from '../errors.js';
 import { textOf } from '../machine/messages.js';
 import { decode } from '../state/codec.js';
 import { MAX_HOLD, OwnWrites, type Positioned } from './own-writes.js';
@@ -29,7 +29,7 @@ const ENDED = 'the watch has left this stream';
 const clock = systemClock();
 
 function isPermanent(error: unknown): boolean {
-  if (error instanceof AppError && error.appCode === VERSION_PENDING) return false;
+  if (error instanceof AppError && [VERSION_PENDING, FUNCTION_SUSPENDED].includes(error.appCode)) return false;
   return !(error instanceof RaftError) || PERMANENT.has(error.code);
 }
 

@@ -15,6 +15,7 @@ import {
 import { readSqlWrite, SQL_COMMAND } from '../machine/operator-sql.js';
 import type { ReplicatedState } from '../machine/replicated-state.js';
 import { withoutIssueTexts } from '../schema.js';
+import { hashInput } from '../guard/call-limits.js';
 import { decode, encode } from '../state/codec.js';
 import { validTrace } from '../tracing.js';
 import type { CallCounts } from './call-counts.js';
@@ -93,8 +94,11 @@ export class Entries {
       if (this.#isPrivate(name) && this.#deps.machine.mode !== 'changes')
         throw versionPending(`the private input of ${name} waits until the log of calls has ended`);
       const checked = admit();
-      if (checked !== undefined)
-        return this.#stamp({ type: 'command', name, version: app.version, key, data, idempotency, trace }, checked);
+      if (checked !== undefined) {
+        const inputHash = checked !== input && this.#deps.machine.mode === 'changes' ? hashInput(input) : undefined;
+        const { version } = app;
+        return this.#stamp({ type: 'command', name, version, key, data, idempotency, trace, inputHash }, checked);
+      }
     } catch (error) {
       // Other code may have accepted the first call with this key, and only the state machine is sure to know that.
       // Likewise for a retry within a session, whose first attempt may have committed.

@@ -7,7 +7,7 @@ import { describeCall, KINDS } from './call-kinds.js';
 import { trackCallbacks } from './callback-origins.js';
 import { checkDeadline, setDeadline } from '../deadline.js';
 import { HeapBudget } from './heap-budget.js';
-import { ADVICE, type Incident, type Incidents } from './incidents.js';
+import { ADVICE, type Incident, type Incidents, type Refusal } from './incidents.js';
 import { NOTICE } from './notices.js';
 import { type Excess, STUCK_GRACE, Watchdog } from './watchdog.js';
 import { endProcess, type Peers, printCall, recordCall, type Subject, type WatchedCall } from './watchdog-thread.js';
@@ -34,10 +34,11 @@ export interface LimitedCall {
   /** The app's function. */
   readonly code?: unknown;
   readonly index?: number;
-  /** Equal for each attempt of the call. */
+  /** As the client has sent it. For a timer, it identifies the timer. */
   readonly input?: string;
-  /** `CallLimits` keeps the hash of `input` here, because each phase of the call needs it. */
-  inputHash?: number;
+  readonly isTimer?: boolean | undefined;
+  /** It replaces `input`. `CallLimits` sets it, because each phase of the call needs it. */
+  inputHash?: number | undefined;
 }
 
 interface RunningCall extends WatchedCall {
@@ -53,9 +54,17 @@ interface CallLimitsDeps {
 }
 
 /** The errors of calls that have not run. The first failure is reported already. */
-export const refusals = new WeakSet<object>();
+export const refusals = new WeakMap<object, Refusal>();
 
-/** The time limits of the calls of one group. */
+/**
+ * The time limits of the calls of one group. The whole guard follows one rule:
+ *
+ * - Waiting for a processor or a disk never counts against a call, but its own time, sleep and memory do. See
+ *   `runWatchdog`.
+ * - A call is known by its function and its client's input, because a schema's output may differ at each attempt.
+ * - A refusal only delays work: a caller may retry it, and a watch and a timer wait for its end. Only a run of its own
+ *   can fail a timer. See `Incidents`.
+ */
 export class CallLimits {
   readonly #deps: Omit<CallLimitsDeps, 'host'> & Pick<AppHost, 'node' | 'group'>;
   readonly #watchdog = Watchdog.shared;
@@ -83,7 +92,7 @@ export class CallLimits {
     return this.#deps.limits().query !== Infinity;
   }
 
-  /** @throws {AppError} `TIME_LIMIT_EXCEEDED`, and whatever `work` throws. */
+  /** @throws {AppError} `TIME_LIMIT_EXCEEDED`, `FUNCTION_SUSPENDED`, and whatever `work` throws. */
   run<T>(limited: LimitedCall, work: () => T): T {
     const outer = this.#watchdog.running;
     const { kind, index = outer?.index ?? 0 } = limited;
@@ -91,7 +100,7 @@ export class CallLimits {
     const mayFail = KINDS[kind].limit !== undefined;
     const checksum = this.#checksumOf?.(index);
     const call: RunningCall = { subject, index, checksum, input: mayFail ? hashOfInput(limited) : 0, error: undefined };
-    if (mayFail) this.#throwIfRefused(call);
+    if (mayFail) this.#throwIfRefused(call, limited);
     const hasLimit = subject.limit !== Infinity;
     if (hasLimit) this.#setPeers(this.#currentCalls?.());
     const outerDeadline = setDeadline(hasLimit ? this.#check : undefined);
@@ -187,15 +196,16 @@ export class CallLimits {
     schemaLimits.set(schemas, (name, input, check) => this.run({ kind: 'schema', name, input }, check));
   }
 
-  #throwIfRefused({ subject: { what, code, limit }, input }: WatchedCall): void {
+  #throwIfRefused({ subject: { what, code, limit }, input }: WatchedCall, { isTimer }: LimitedCall): void {
     const refusal = this.#deps.incidents.refusal(code, input, limit);
     if (refusal === undefined) return;
     const { message = `${what} has ended this node's process: correct it`, isOfInput, seconds } = refusal;
     const error = bugError(
-      isOfInput ? LIMIT_EXCEEDED : FUNCTION_SUSPENDED,
+      isTimer === true && refusal.failsTimer ? LIMIT_EXCEEDED : FUNCTION_SUSPENDED,
       `${message}. This node refuses it with ${isOfInput ? 'this' : 'any'} input for ${seconds} s or longer`,
+      { data: { seconds } },
     );
-    refusals.add(error);
+    refusals.set(error, refusal);
     throw error;
   }
 
@@ -249,6 +259,10 @@ function exceeded({ subject: { what, limit } }: WatchedCall, excess: Excess): Ap
 }
 
 function hashOfInput(call: LimitedCall): number {
-  const { input = '' } = call;
-  return (call.inputHash ??= input.length <= SHORT_INPUT ? hashText(input) : crc32(input) | 0);
+  return (call.inputHash ??= hashInput(call.input ?? ''));
+}
+
+/** See `Incident.input`. */
+export function hashInput(input: string): number {
+  return input.length <= SHORT_INPUT ? hashText(input) : crc32(input) | 0;
 }

@@ -35,24 +35,30 @@ export interface Notice extends Pick<Incident, 'code' | 'input'> {
   readonly sentAt: number;
 }
 
-interface Refusal extends Pick<Incident, 'message'> {
+export interface Refusal extends Pick<Incident, 'message'> {
   /** False if only calls with other inputs are to blame. */
   readonly isOfInput: boolean;
   readonly seconds: number;
+  /** Whether runs with this input have shown that it exceeds its limits. See `RULES`. */
+  readonly failsTimer: boolean;
 }
 
-/** By cause: how many incidents within `duration` milliseconds refuse the same input, and how many refuse all. */
+/**
+ * By cause: how many incidents within `duration` milliseconds refuse the same input, and how many refuse all. A run that
+ * loses its leadership or its process cannot store its failure, so `timer` such runs of a timer fail it at the next
+ * leader. That is 2 where one incident may be the node's fault.
+ */
 const RULES = {
   /** It has failed for its limit before it has blocked its node. */
-  exceeded: { sameInput: 1, anyInput: Infinity, duration: 10_000 },
+  exceeded: { sameInput: 1, anyInput: Infinity, timer: 1, duration: 10_000 },
   /** It has blocked a node. For this and the next two causes, see `runWatchdog`. */
-  slow: { sameInput: 1, anyInput: Infinity, duration: 10_000 },
-  overrun: { sameInput: 1, anyInput: Infinity, duration: 600_000 },
-  passed: { sameInput: Infinity, anyInput: Infinity, duration: 0 },
+  slow: { sameInput: 1, anyInput: Infinity, timer: 2, duration: 10_000 },
+  overrun: { sameInput: 1, anyInput: Infinity, timer: 1, duration: 600_000 },
+  passed: { sameInput: Infinity, anyInput: Infinity, timer: Infinity, duration: 0 },
   /** It has ended the process. */
-  stuck: { sameInput: 1, anyInput: 2, duration: 600_000 },
+  stuck: { sameInput: 1, anyInput: 2, timer: 1, duration: 600_000 },
   /** The process has ended during the call, perhaps for another reason. */
-  crashed: { sameInput: 2, anyInput: 3, duration: 600_000 },
+  crashed: { sameInput: 2, anyInput: 3, timer: 2, duration: 600_000 },
 } as const;
 /** An incident also counts for this multiple of the time limit, so that it outlasts a call's way over all nodes. */
 const LIMIT_FACTOR = 10;
@@ -67,9 +73,8 @@ export const ADVICE = 'correct it, split its work, or see timeLimits in docs/bug
 const RUNNING_CALL_FILE = 'running-call.json';
 
 /**
- * The calls that one node refuses for a while. Retries, watches and timers end at that error, so they cannot carry a
- * call from node to node for ever. The watchdog keeps the file only while a long call runs, so any restart for another
- * reason forgets all.
+ * The calls that one node refuses for a while, so that retries, watches and timers do not carry them from node to node.
+ * The watchdog keeps the file only while a long call runs, so any restart for another reason forgets all.
  */
 export class Incidents {
   /** The folder of the app. */
@@ -164,7 +169,12 @@ export class Incidents {
       const same = all.filter((each) => each.input === input).at(-sameInput);
       const oldest = same ?? all.at(-anyInput);
       if (oldest === undefined) continue;
-      return { message: oldest.message, isOfInput: same !== undefined, seconds: Math.ceil(timeLeft(oldest) / 1_000) };
+      const own = this.#all.filter((each) => each.code === code && each.input === input);
+      const failsTimer = own.some(
+        (one) => own.filter((each) => each.cause === one.cause).length >= RULES[one.cause].timer,
+      );
+      const seconds = Math.ceil(timeLeft(oldest) / 1_000);
+      return { message: oldest.message, isOfInput: same !== undefined, seconds, failsTimer };
     }
     return undefined;
   }

@@ -21,6 +21,8 @@ export const CELL = {
   input: 7,
   isDebugged: 8,
   isAsleep: 9,
+  /** The serial number of the latest call that the thread has recorded. It is negative while the thread writes. */
+  recorded: 10,
 } as const;
 
 export const CAUSES = [undefined, 'slow', 'overrun'] as const;
@@ -73,8 +75,11 @@ export interface ThreadData {
   readonly maxGrowth: number;
   /** Whether the inspector can reach the watched thread. */
   readonly canInspect: boolean;
-  /** The descriptor of the watched thread's file in /proc. */
-  readonly statistics: number | undefined;
+  /**
+   * Only on Linux: the descriptors of the watched thread's files `stat` and `status` in /proc. They stay open, because
+   * the process may have no free descriptor during a call.
+   */
+  readonly statistics: { readonly stat: number; readonly status: number } | undefined;
 }
 
 /** Writes to standard error, because the log may need the event loop. */
@@ -118,12 +123,14 @@ export function endProcess(call: WatchedCall, record: typeof recordCall, print: 
 }
 
 /**
- * Measures the running call at each tick. For one with a finite limit, these rules hold:
+ * Measures the running call at each tick, by the rule of `CallLimits`. Its own time is its processor time. A tick counts
+ * as sleep only if Linux shows the thread asleep, and not ready to run, stopped, or waiting for a disk. Other systems
+ * do not show that, so there every wait counts as sleep. For a call with a finite limit:
  *
- * 1. Once it has blocked its node for `MIN_BLOCKED`, the other members get the notice `running`, and restart their
+ * 1. Once it has run for `MIN_BLOCKED` of elapsed time, the other members get the notice `running`, and restart their
  *    election timers. The default limit of a query is the shortest election timeout, and must not cost an election.
- * 2. Once it has also blocked for its limit, or the process has grown by `maxGrowth`, they get `slow`. Elapsed time
- *    counts for both rules, because a call that waits blocks too.
+ * 2. Once its own time and sleep reach both that and its limit, or the process has grown by `maxGrowth`, they get
+ *    `slow`.
  * 3. `OVERRUN` beyond its limit, they get `overrun`. `grace` beyond it, the process ends.
  * 4. If it then passes, a last notice withdraws the others. That of a command stays `slow`: its node may have lost
  *    the leadership, and the retry would block the next leader.
@@ -135,45 +142,68 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   const BREAKPOINT = 250;
   /** The thread sleeps this long after the last call, and so late after a notice that its connections have ended. */
   const [IDLE, IDLE_AFTER_NOTICE] = [1_000, 5_000];
-  /** A call is rarely the cause of a wait, as for a processor or a disk. But an endless wait must end too. */
-  const WAIT_WEIGHT = 0.1;
+  /** The part of its sleep that counts for a call's limit. It may wait for a starved thread, as in a collection. */
+  const SLEEP_WEIGHT = 0.1;
   const threads = process.getBuiltinModule('node:worker_threads');
   const { cells, entry, cell, causes, grace, maxGrowth, canInspect, statistics } = threads.workerData as ThreadData;
-  const buffer = Buffer.alloc(1_024);
+  const buffer = Buffer.alloc(8_192);
   const subjects = new Map<number, Subject>();
   const peers = new Map<number, Peers['calls']>();
   let call: WatchedCall | undefined;
   let notice: Notice | undefined;
-  let [isReported, isSlow, waitsForDisk] = [false, false, false];
+  let [isReported, isSlow] = [false, false];
   let [serial, latest, awakeUntil, time, processorTime, maxBytes] = [0, 0, 0, 0, 0, 0];
-  /** Of the running call: the time that counts for its limit, the elapsed time, and the length of its present wait. */
-  let [spent, blocked, waited] = [0, 0, 0];
+  /** Of the running call: the time that counts for its limit, its own time and sleep, and its elapsed time. */
+  let [spent, blocked, elapsed] = [0, 0, 0];
+  /** The length of its present wait. */
+  let waited = 0;
+
+  function read(descriptor: number): string {
+    const length = process.getBuiltinModule('node:fs').readSync(descriptor, buffer, { position: 0 });
+    return buffer.toString('latin1', 0, length);
+  }
+
+  function readSize(): number {
+    if (statistics === undefined) return process.memoryUsage.rss();
+    return 1_024 * Number(/^VmRSS:\s*(\d+)/m.exec(read(statistics.status))?.[1]);
+  }
 
   /** Other threads compile, collect garbage and run SQL. Only Linux gives the time of the watched one. */
-  function readProcessorTime(): number {
+  function readThread(): { readonly total: number; readonly maySleep: boolean } {
     if (statistics === undefined) {
       const { user, system } = process.cpuUsage();
-      return (user + system) / 1_000;
+      return { total: (user + system) / 1_000, maySleep: true };
     }
-    const length = process.getBuiltinModule('node:fs').readSync(statistics, buffer, { position: 0 });
-    const text = buffer.toString('latin1', 0, length);
+    const text = read(statistics.stat);
     // See proc_pid_stat(5): `state`, and `utime` and `stime` in hundredths of a second.
     const fields = text.slice(text.lastIndexOf(')')).split(' ');
-    waitsForDisk = fields[1] === 'D';
-    return 10 * (Number(fields[12]) + Number(fields[13]));
+    return { total: 10 * (Number(fields[12]) + Number(fields[13])), maySleep: fields[1] === 'S' };
   }
 
   function measure(): void {
-    const [passed, used] = [performance.now() - time, readProcessorTime() - processorTime];
+    const { total, maySleep } = readThread();
+    const [passed, used] = [performance.now() - time, total - processorTime];
     time += passed;
-    processorTime += used;
+    processorTime = total;
     const isDebugged = cells[cell.isDebugged] === 1;
-    spent += Math.max(Math.min(passed + TICK / 2, used), isDebugged ? 0 : WAIT_WEIGHT * TICK);
-    waited = used < WAIT_WEIGHT * TICK ? waited + TICK : 0;
+    const sleeps = maySleep && !isDebugged;
+    const own = Math.min(passed + TICK / 2, used);
+    // A suspended process has no ticks.
+    const tick = Math.min(passed, 5 * TICK);
+    spent += Math.max(own, sleeps ? SLEEP_WEIGHT * TICK : 0);
+    blocked += sleeps ? tick : own;
+    elapsed += tick;
+    waited = used < SLEEP_WEIGHT * TICK ? waited + TICK : 0;
     // The debugger's own work at each step must not add up.
-    if (isDebugged && waited >= BREAKPOINT) spent = 0;
-    // A stalled disk is a fault of this node, so another one should run the call. A suspended process has no ticks.
-    blocked = isDebugged ? spent : blocked + Math.min(passed, waitsForDisk ? WAIT_WEIGHT * TICK : 5 * TICK);
+    if (isDebugged && waited >= BREAKPOINT) spent = blocked = elapsed = 0;
+  }
+
+  /** A full heap ends the process without a warning. `Watchdog` deletes the record as the call ends. */
+  function recordRunning(seen: WatchedCall): void {
+    Atomics.store(cells, cell.recorded, -serial);
+    if (Atomics.load(cells, cell.running) === serial) record(seen, 'crashed', print);
+    Atomics.store(cells, cell.recorded, serial);
+    Atomics.notify(cells, cell.recorded);
   }
 
   function announce(about: WatchedCall, cause: Notice['cause']): void {
@@ -219,8 +249,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
       const input = Atomics.load(cells, cell.input);
       const seen = subject && { subject, index, checksum: checksum < 0 ? undefined : checksum, input };
       if (seen === undefined || Atomics.load(cells, cell.running) !== serial) return;
-      // A full heap ends the process without a warning.
-      record((call = seen), 'crashed', print);
+      recordRunning((call = seen));
     }
     const { limit } = call.subject;
     if (limit === Infinity) {
@@ -229,13 +258,13 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
       print(call, `has blocked this node for over ${REPORT_AFTER} ms. If it never ends`);
       return;
     }
-    isSlow ||= blocked >= Math.max(limit, MIN_BLOCKED) || process.memoryUsage.rss() > maxBytes;
+    isSlow ||= blocked >= Math.max(limit, MIN_BLOCKED) || readSize() > maxBytes;
     const cause = spent >= limit + OVERRUN ? 'overrun' : isSlow ? 'slow' : undefined;
     Atomics.store(cells, cell.excess, Math.floor(spent - limit));
     Atomics.store(cells, cell.notice, causes.indexOf(cause));
     Atomics.store(cells, cell.measured, serial);
     if (cause === undefined) {
-      if (blocked >= MIN_BLOCKED && notice === undefined) announce(call, 'running');
+      if (elapsed >= MIN_BLOCKED && notice === undefined) announce(call, 'running');
     } else if (cause !== notice?.cause || time - notice.sentAt >= REPEAT_NOTICE) announce(call, cause);
     if (spent >= limit + grace && Atomics.load(cells, cell.running) === serial) endWithStack(call);
   }
@@ -263,9 +292,9 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     if (running !== 0) measure();
     if (running !== serial) {
       if (call !== undefined) endCall(call);
-      [serial, spent, blocked, call, notice] = [running, 0, 0, undefined, undefined];
+      [serial, spent, blocked, elapsed, call, notice] = [running, 0, 0, 0, undefined, undefined];
       isReported = isSlow = false;
-      maxBytes = process.memoryUsage.rss() + maxGrowth;
+      maxBytes = readSize() + maxGrowth;
     } else if (running === 0) sleepIfIdle();
     else follow();
   }, TICK);

@@ -21,7 +21,11 @@ export const STUCK_GRACE = 5_000;
 
 /** The part of its memory limit by which a process may grow during one call before the other members are notified. */
 const GROWTH_SHARE = 0.25;
-const THREAD_STATISTICS = '/proc/thread-self/stat';
+const THREAD_FOLDER = '/proc/thread-self';
+/** Milliseconds after which a failed thread is replaced. */
+const RESTART_DELAY = 1_000;
+/** The most milliseconds for which the end of a call waits while the thread writes its record. */
+const RECORD_TIMEOUT = 100;
 const MIB = 1024 * 1024;
 /** Bytes that V8 collects in a small part of any time limit, and the milliseconds for each further byte. */
 const [SMALL_HEAP, COLLECTION_TIME] = [64 * MIB, 2 / MIB];
@@ -39,6 +43,10 @@ export class Watchdog {
   readonly #entry = new Float64Array(new SharedArrayBuffer(16));
   readonly #inspector = process.features.inspector ? process.getBuiltinModule('node:inspector') : undefined;
   #thread: Worker | undefined;
+  /** By id: what a new thread must get. */
+  readonly #messages = new Map<number, Subject | Peers>();
+  readonly #descriptors: { stat?: number; status?: number } = {};
+  #failure: string | undefined;
   #ids = 0;
   #serial = 0;
   #call: WatchedCall | undefined;
@@ -51,18 +59,41 @@ export class Watchdog {
     return (Watchdog.#instance ??= new Watchdog());
   }
 
+  /** Why this process has no thread that measures calls, while it has none. */
+  static get failure(): string | undefined {
+    return Watchdog.#instance === undefined ? undefined : Watchdog.#instance.#failure;
+  }
+
   private constructor() {
-    try {
-      this.#thread = this.#startThread().on('error', warn);
-      this.#thread.unref();
-    } catch (error) {
-      warn(error);
-    }
+    this.#start();
     process.on('exit', () => {
       if (this.#call === undefined) return;
       recordCall(this.#call, 'stuck', printCall);
       printCall(this.#call, 'has ended the process');
     });
+  }
+
+  #start(): void {
+    try {
+      this.#thread = this.#startThread()
+        .on('online', () => (this.#failure = undefined))
+        .on('error', (error) => this.#replace(error));
+      this.#thread.unref();
+      for (const message of this.#messages.values()) this.#thread.postMessage(message);
+    } catch (error) {
+      this.#replace(error);
+    }
+  }
+
+  #replace(error: unknown): void {
+    if (this.#failure === undefined) warn(error);
+    this.#failure = errorMessage(error);
+    this.#thread = undefined;
+    setTimeout(() => this.#start(), RESTART_DELAY).unref();
+  }
+
+  #open(file: 'stat' | 'status'): number {
+    return (this.#descriptors[file] ??= openSync(`${THREAD_FOLDER}/${file}`, 'r'));
   }
 
   #startThread(): Worker {
@@ -74,7 +105,7 @@ export class Watchdog {
       grace: STUCK_GRACE,
       maxGrowth: GROWTH_SHARE * Math.min(oldSpaceBytes(), process.constrainedMemory() || Infinity),
       canInspect: isMainThread && this.#inspector !== undefined,
-      statistics: existsSync(THREAD_STATISTICS) ? openSync(THREAD_STATISTICS, 'r') : undefined,
+      statistics: existsSync(THREAD_FOLDER) ? { stat: this.#open('stat'), status: this.#open('status') } : undefined,
     };
     // With `keepNames`, esbuild adds calls of a helper to each function that declares another. This finds its name.
     const sample = (): unknown => {
@@ -93,6 +124,7 @@ export class Watchdog {
   }
 
   post(message: Subject | Peers): void {
+    this.#messages.set(message.id, message);
     this.#thread?.postMessage(message);
   }
 
@@ -103,8 +135,9 @@ export class Watchdog {
   /** Ends the running call, and starts or continues another. */
   set running(call: WatchedCall | undefined) {
     const cells = this.#cells;
+    Atomics.store(cells, CELL.running, 0);
+    if (this.#call !== undefined) this.#deleteRecord(this.#call);
     this.#call = this.#heap = undefined;
-    cells[CELL.running] = 0;
     if (call === undefined) return;
     cells[CELL.subject] = call.subject.id;
     cells[CELL.input] = call.input;
@@ -118,6 +151,13 @@ export class Watchdog {
     if (cells[CELL.isAsleep] === 0) return;
     Atomics.store(cells, CELL.isAsleep, 0);
     Atomics.notify(cells, CELL.isAsleep);
+  }
+
+  /** The thread would do so only at its next tick, and a kill before that would be blamed on the call. */
+  #deleteRecord(ended: WatchedCall): void {
+    if (Math.abs(Atomics.load(this.#cells, CELL.recorded)) !== this.#serial) return;
+    Atomics.wait(this.#cells, CELL.recorded, -this.#serial, RECORD_TIMEOUT);
+    recordCall(ended, undefined, printCall);
   }
 
   /** The latest notice of the running call. */

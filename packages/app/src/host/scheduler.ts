@@ -7,6 +7,7 @@ import { cronId } from '../machine/task-entries.js';
 import { BLOCKED, encodeTaskInput, FAILED, queueOf, type Task, TIMERS } from '../machine/tasks.js';
 import { checkEncoded } from '../schema.js';
 import { CronJobs } from './cron-jobs.js';
+import { refusals } from '../guard/call-limits.js';
 import { type FailureLog, failureLog } from '../guard/failure-log.js';
 import { HandlerRuns, SUSPECT_STARTS, type WorkingLeader } from './handler-runs.js';
 import { writeEntry } from '../group/leader.js';
@@ -266,6 +267,9 @@ export class Scheduler {
     try {
       output = encodeTaskInput(checkEncoded(schemas, name, input), `the timer for ${name}`);
     } catch (error) {
+      const refusal = refusals.get(error as object);
+      if (refusal?.failsTimer === false && this.#leader.machine.mode === 'changes')
+        return writeEntry(this.#leader, { ...entry, refusedFor: refusal.seconds });
       return writeEntry(this.#leader, { ...entry, error: errorMessage(error) });
     }
     return writeEntry(this.#leader, { ...entry, hasInput: true }, output);

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import type { LimitedCall } from '../guard/call-limits.js';
 import type { Context, DeclaredApp, EmitOptions } from '../declaration.js';
 import { bugError, invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
@@ -26,6 +27,8 @@ export interface CommandInfo {
   /** The id of the timer that has fired, if the ids of new tasks derive from it. */
   readonly timer?: string | undefined;
   readonly isTimer?: true | undefined;
+  /** How the guard knows the call, if not by the input that the command gets. */
+  readonly identity?: Pick<LimitedCall, 'input' | 'inputHash' | 'isTimer'> | undefined;
   /** For its span and its tasks. The command must not get it, because replicas may differ in it. */
   readonly trace?: Trace | undefined;
   /** With `timer`: see `Meta.inputKeys`. */

@@ -3,6 +3,7 @@
 import { AppError, UnknownEntryError } from '@lolraft/raft-core';
 import { encodeErrorWithData, encodeError } from '@lolraft/raft-core/internal';
 import { FUNCTION_SUSPENDED, VERSION_PENDING } from '../errors.js';
+import type { Refusal } from '../guard/incidents.js';
 import type { StoredState } from '../state/stored-state.js';
 import type { CommandInfo } from './context.js';
 import { firstOutcome, freeSpace, storeOutcome } from './idempotency.js';
@@ -18,7 +19,7 @@ import { MAX_LAST_ERROR } from './tasks.js';
 
 /** Milliseconds after which a timer fires again if its entry allows no ordering key. */
 const ORDERING_DELAY = 5_000;
-/** The same after `mustWait`. That takes an operator, and many timers may wait. */
+/** The most after `mustWait`. A refusal may take an operator to end, and many timers may wait. */
 const REFUSAL_DELAY = 60_000;
 
 export const NO_RESPONSE = new Uint8Array();
@@ -59,7 +60,9 @@ export function beginEntry(target: Target, entry: Entry, index: number, maxExpir
   const { seed, key, ordering } = entry;
   const storesResult = entry.type === 'command' && entry.idempotency !== undefined;
   const trace = entry.type === 'command' ? entry.trace : undefined;
-  return { index, now, seed, key, trace, ordering, storesResult, maxExpired };
+  const inputHash = entry.type === 'command' ? entry.inputHash : undefined;
+  const identity = inputHash === undefined ? undefined : { inputHash };
+  return { index, now, seed, key, trace, ordering, storesResult, maxExpired, identity };
 }
 
 /** The response for an outcome that is no result. */
@@ -149,7 +152,12 @@ function fire(
   const task = target.tasks.get(info.key ?? '', entry.id);
   if (task?.kind !== 'timer' || task.error !== undefined) return undefined;
   if (commands.pendingError(entry.version) !== undefined) return undefined;
+  const wait = (lastError: string, seconds: unknown): undefined => {
+    const delay = typeof seconds === 'number' && seconds > 0 ? Math.min(1_000 * seconds, REFUSAL_DELAY) : REFUSAL_DELAY;
+    target.tasks.put({ ...task, due: info.now + delay, lastError });
+  };
   target.tasks.delete(task.key, task.id);
+  if (entry.refusedFor !== undefined) return wait(FUNCTION_SUSPENDED, entry.refusedFor);
   const timerInfo: CommandInfo = { ...info, isTimer: true, trace: task.trace };
   const result =
     entry.error === undefined
@@ -158,6 +166,8 @@ function fire(
           now: Math.max(info.now, task.due),
           timer: entry.derivesIds && task.id,
           hasInputKeys: entry.hasInputKeys,
+          // A later timer may have the same id.
+          identity: { input: `${task.id} ${task.sequence}`, isTimer: true },
         })
       : new AppError('INVALID_INPUT', entry.error);
   // Stored by 0.2.0 to 0.4.0: see `Stamp.ordering`.
@@ -167,10 +177,7 @@ function fire(
   }
   target.onCommand?.('timer', task.name, timerInfo, result instanceof AppError ? result : undefined);
   if (!(result instanceof AppError)) return result;
-  if (mustWait(target, result)) {
-    target.tasks.put({ ...task, due: info.now + REFUSAL_DELAY, lastError: result.appCode });
-    return undefined;
-  }
+  if (mustWait(target, result)) return wait(result.appCode, (result.data as Partial<Refusal> | undefined)?.seconds);
   // Only the code of a command's error is compared, because the message may differ between Node versions.
   const lastError = entry.error === undefined ? copyString(result.message.slice(0, MAX_LAST_ERROR)) : undefined;
   target.tasks.put({

@@ -1,4 +1,4 @@
-import { type AppReport, type LimitStatus, limitStatuses } from '@lolraft/app/internal';
+import { type AppReport, type LimitStatus, limitStatuses, Watchdog } from '@lolraft/app/internal';
 import type { Check } from '@lolraft/node';
 import type { LocalApp } from './local-app.js';
 
@@ -49,7 +49,10 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
     names.length === 0
       ? undefined
       : `calls often block a node (${names.join(', ')}): add an index, split their work, or see docs/bugs.md`;
+  const unlimited = (failure: string | undefined): string | undefined =>
+    failure && `calls have no time limits until their thread has started again (${failure}): see docs/bugs.md`;
   const warnings = [
+    { name: 'watchdog', problem: () => unlimited(Watchdog.failure) },
     { name: 'calls', problem: () => blocking(local.localReport().oftenBlocking) },
     { name: 'migration', problem: () => (hasFailed(statusOf()) ? migration() : undefined) },
     { name: 'tasks', problem: () => waiting(statusOf()) ?? (statusOf().failures === 0 ? undefined : tasks) },

@@ -66,11 +66,20 @@ describe('a call that blocks its node', function () {
     const { client } = service;
     await expectOneNode(service, 'command', (file) => failure(client.commands.block(file)));
     await expectOneNode(service, 'query', (file) => failure(client.queries.blockQuery(file)));
-    await expectOneNode(service, 'watch', (file) => failure(client.watch.blockQuery(file).next()));
+    const watched = path.join(service.cluster.folder, 'watch');
+    const watch = client.watch.blockQuery(watched);
+    const first = watch.next();
+    await until(() => runsOf(service, watched) > 0, service.output);
+    await until(() => service.output().match(/blockQuery has blocked n\d, so this/g)?.length === 4, service.output);
+    expect(await failure(client.queries.blockQuery(watched))).to.include('FUNCTION_SUSPENDED');
+    expect(runsOf(service, watched)).to.equal(1);
+    writeFileSync(watched, '');
+    expect((await first).value, 'the watch has waited').to.equal('released');
+    await watch.return?.(undefined);
     await expectOneNode(service, 'timer', async (file) => {
       await client.commands.blockLater(file);
-      const timer = await until(async () => (await client.failures())[0], 'the timer fails');
-      expect(timer).to.include({ name: 'block', error: 'TIME_LIMIT_EXCEEDED' });
+      const isRefused = async () => (await client.tasks()).tasks.some((task) => task.error === 'FUNCTION_SUSPENDED');
+      await until(isRefused, 'the timer waits');
       return /the command block has blocked n\d/.exec(service.output())![0];
     });
     await expectOneNode(service, 'cron', async (file) => {
@@ -78,6 +87,8 @@ describe('a call that blocks its node', function () {
       return until(() => /onError cron digest: .*/.exec(service.output())?.[0], service.output);
     });
     expect(await client.commands.block(process.execPath), 'another input').to.equal('released');
+    await until(async () => (await client.status()).timers === 0, 'the timer has run');
+    expect(await client.failures()).to.deep.equal([]);
     const { problems } = await client.client.status();
     expect(JSON.stringify(problems)).to.include('calls often block a node (command block)');
   });
@@ -102,7 +113,7 @@ describe('a call that blocks its node', function () {
           cluster.file(`${follower}.call`, JSON.stringify({ kind, rows }));
           cluster.node(follower).process!.kill('SIGUSR2');
           const [outcome] = await service.logged(/own call of .*/, follower);
-          expect(outcome).to.include(`TIME_LIMIT_EXCEEDED the ${kind} sum`);
+          expect(outcome).to.match(new RegExp(`(TIME_LIMIT_EXCEEDED|FUNCTION_SUSPENDED) the ${kind} sum`));
           // The blocked node responds only once its statement has ended.
           for (const address of cluster.addresses) await client.client.status(address);
         });
@@ -135,7 +146,7 @@ describe('a call that blocks its node', function () {
   it('ends only that process if it never returns, and is logged with its stack', async () => {
     await using service = await startService('blocking', IDS, { scheme: 'wss' });
     await underWrites(service, async () => {
-      expect(await failure(service.client.commands.spin())).to.include('TIME_LIMIT_EXCEEDED the command spin');
+      expect(await failure(service.client.commands.spin())).to.include('FUNCTION_SUSPENDED the command spin');
       await service.supervise(until(() => service.restarts > 0, service.output));
     });
     expect([runsOf(service, 'spin'), service.restarts]).to.deep.equal([1, 1]);
@@ -148,7 +159,7 @@ describe('a call that blocks its node', function () {
     const failed = failure(service.client.commands.allocateSlowly(file));
     await until(() => service.output().match(/so this node refuses its input/g)?.length === 2, service.output);
     writeFileSync(file, '');
-    expect(await service.supervise(failed)).to.include('TIME_LIMIT_EXCEEDED the command allocateSlowly');
+    expect(await service.supervise(failed)).to.include('FUNCTION_SUSPENDED the command allocateSlowly');
     await service.supervise(until(() => service.restarts > 0, service.output));
     expect([service.restarts, await service.client.commands.add()]).to.deep.equal([1, 1]);
   });

@@ -66,7 +66,9 @@ describe('an endless call', function () {
 
   it('ends the process if it continues in callbacks of its promise', async () => {
     await using service = await startService('changes');
-    expect(await service.supervise(failure(service.client.queries.retry()))).to.match(/TIME_LIMIT|ASYNC_FUNCTION/);
+    expect(await service.supervise(failure(service.client.queries.retry()))).to.match(
+      /FUNCTION_SUSPENDED|ASYNC_FUNCTION/,
+    );
     await service.supervise(service.logged(/the query retry .* This process ends/));
   });
 

@@ -17,6 +17,8 @@ export interface ThreadTarget {
   readonly method: ThreadMethod;
 }
 
+type Descriptors = Readonly<Record<string, number>> | undefined;
+
 /** Without this, the thread would use the inspector. */
 export const isMainThread = false;
 
@@ -46,8 +48,8 @@ export class Worker {
   #onMessage: ((message: unknown) => void) | undefined;
   #isLastTickDue = false;
 
-  constructor(source: string, { workerData }: { readonly workerData: { readonly statistics: number | undefined } }) {
-    if (workerData.statistics !== undefined) closeSync(workerData.statistics);
+  constructor(source: string, { workerData }: { readonly workerData: { readonly statistics: Descriptors } }) {
+    for (const descriptor of Object.values(workerData.statistics ?? {})) closeSync(descriptor);
     const globals = this.#globals({ ...workerData, statistics: undefined });
     Reflect.apply(compileFunction(source, Object.keys(globals)), undefined, Object.values(globals));
     watchdogThreads.set(this.#process, this);
@@ -115,7 +117,7 @@ export class Worker {
       },
       performance: { now: () => this.#now },
       Date: { now: () => process.date() + Math.floor(this.#now - world.now) },
-      Atomics: { load: Atomics.load, store: Atomics.store, wait: () => 'ok' },
+      Atomics: { load: Atomics.load, store: Atomics.store, notify: () => 0, wait: () => 'ok' },
       setInterval: (tick: () => void, interval: number) => (this.#ticker = { tick, interval }),
       clearInterval: () => (this.#ticker = undefined),
       // The thread sets a timer only after its last tick.
