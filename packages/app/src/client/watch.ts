@@ -197,7 +197,11 @@ class Watch {
   }
 
   async #receive(signal: AbortSignal, readsFirst: boolean): Promise<void> {
-    if (readsFirst) await this.#readFirst(signal);
+    if (readsFirst)
+      await this.#readFirst(signal).catch((error: unknown) => {
+        // The loop waits for the end of a refusal.
+        if (!(error instanceof AppError && error.appCode === FUNCTION_SUSPENDED)) throw error;
+      });
     for (let failures = 1; !signal.aborted; failures++) {
       const known = this.#writes.count;
       let results = 0;

@@ -16,7 +16,7 @@ function fillHeap(each?: () => unknown): void {
 /** Blocks the node until the file exists. A wait counts only a tenth towards the grace. */
 function block(file: string): string {
   console.log(`runs ${file}`);
-  while (!existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
+  while (!existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
   return 'released';
 }
 
