@@ -44,7 +44,7 @@ export interface Refusal extends Pick<Incident, 'message'> {
 }
 
 /**
- * By cause: how many incidents within `duration` milliseconds refuse the same input, and how many refuse all. A run that
+ * By cause: how many incidents within `duration` milliseconds refuse the same input, and how many all. A run that
  * loses its leadership or its process cannot store its failure, so `timer` such runs of a timer fail it at the next
  * leader. That is 2 where one incident may be the node's fault.
  */

@@ -123,7 +123,7 @@ export function endProcess(call: WatchedCall, record: typeof recordCall, print: 
 }
 
 /**
- * Measures the running call at each tick, by the rule of `CallLimits`. Its own time is its processor time. A tick counts
+ * Measures the running call at each tick, by the rule of `CallLimits`. Its own time is processor time. A tick counts
  * as sleep only if Linux shows the thread asleep, and not ready to run, stopped, or waiting for a disk. Other systems
  * do not show that, so there every wait counts as sleep. For a call with a finite limit:
  *
