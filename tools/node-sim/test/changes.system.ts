@@ -32,6 +32,11 @@ describe('an app that is not deterministic in the simulation', () => {
     expectToPass('--scenario changes --actions block --seeds 4,5,7,9,11,14', least);
   }).timeout(300_000);
 
+  it('refuses no call and loses no timer for a starved node', () => {
+    const least = Object.fromEntries(['command', 'schema', 'timer', 'query'].map((kind) => [`starved ${kind}`, 1]));
+    expectToPass('--scenario changes --actions starve --seeds 1..3', least);
+  }).timeout(300_000);
+
   it('has no election and ends no process for an endless loop over the state, with the default limits', () => {
     const least = { 'endless command without an election': 6, 'endless query without an election': 6 };
     expectToPass('--scenario changes --actions block --seeds 2,4,6', least);

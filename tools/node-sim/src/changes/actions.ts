@@ -3,7 +3,7 @@ import { nodeId } from '@lolraft/raft-core';
 import { insist } from '../world/raftctl.js';
 import { attempt, HOUR, Violation, WorldProcess } from '../world/world.js';
 import { type Build, upTo } from './app.js';
-import { blockingCalls } from './blocking-calls.js';
+import { blockingCalls, starvedCalls } from './blocking-calls.js';
 import type { Fleet, Node } from './fleet.js';
 import { fault, rollWithFault } from './rollout.js';
 import type { User } from './user.js';
@@ -196,3 +196,6 @@ export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Prom
     await insist(cluster, 'add', id, cluster.machine(id).address);
   },
 };
+
+/** No seed draws these, so that the recorded seeds keep their course. `--actions` names them. */
+export const REQUESTED_ACTIONS: typeof ACTIONS = { starve: starvedCalls };

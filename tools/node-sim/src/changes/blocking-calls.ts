@@ -42,6 +42,24 @@ export async function blockingCalls(fleet: Fleet): Promise<void> {
   await loopWithoutFaults(fleet);
 }
 
+/** A node gets no processor during a call of each kind. No such call may be refused or fail, and no timer be lost. */
+export async function starvedCalls(fleet: Fleet): Promise<void> {
+  const { world, blocking } = fleet;
+  const client = new WorldProcess(world);
+  const user = await client.run(async () => connect(fleet));
+  for (const kind of ['command', 'schema', 'timer', 'query'] as const) {
+    const milliseconds = world.random.between(600, 8_000);
+    const call = plan(fleet, { kind, milliseconds, waits: true, isStarved: true });
+    await client.run(async () => {
+      await (kind === 'query' ? user.lookUp(call.id, TIMEOUT) : user.write(call, { timeout: TIMEOUT }));
+    });
+    // A timer is due within two seconds.
+    await world.sleep(2_000 + milliseconds);
+  }
+  blocking.plans.clear();
+  client.kill();
+}
+
 /** Without faults, an endless loop over the state fails, and costs no election, no process and no other write. */
 async function loopWithoutFaults(fleet: Fleet): Promise<void> {
   const { world, cluster, history, blocking } = fleet;

@@ -11,8 +11,10 @@ export interface Block {
   readonly kind: Run['kind'];
   /** `Infinity` never returns. */
   readonly milliseconds: number;
-  /** A wait counts a tenth for the limit, so a call can outlast the election timeout and pass. */
+  /** Sleep counts a tenth for the limit, so a call can outlast the election timeout and pass. */
   readonly waits: boolean;
+  /** Whether its first run waits that long for a processor instead. That must not count against the call. */
+  readonly isStarved?: boolean;
   /** Whether the call uses its state all the time, so that its deadline ends it. */
   readonly usesState?: boolean;
 }
@@ -81,12 +83,19 @@ export class Blocking {
     if (this.plans.size === 0) return undefined;
     const planned = kind === 'timer' ? history.rows.findLast(({ token }) => id.endsWith(token))?.input.id : id;
     const block = this.plans.get(planned ?? '');
-    return block?.kind === kind ? block : undefined;
+    if (block?.kind !== kind) return undefined;
+    if (block.isStarved === true) this.plans.delete(planned ?? '');
+    return block;
   }
 
   #block({ kind, input, token, loop }: Run, block: Block | undefined, limit: number, history: History): void {
     const world = this.#world;
     const thread = watchdogThreads.get(processAs(NodeProcess));
+    if (block?.isStarved === true) {
+      world.count(`starved ${kind}`);
+      thread?.block(block.milliseconds, { waits: true, isStarved: true });
+      return;
+    }
     const { milliseconds = Infinity, waits = false } = block ?? {};
     const loops = block === undefined || block.usesState === true;
     const mustFail = (waits ? milliseconds / 10 : milliseconds) > limit + TOLERANCE;

@@ -1,7 +1,7 @@
 import { statusOf } from '../world/raftctl.js';
 import { create, drill } from '../world/runbooks.js';
 import type { World } from '../world/world.js';
-import { ACTIONS } from './actions.js';
+import { ACTIONS, REQUESTED_ACTIONS } from './actions.js';
 import { Fleet } from './fleet.js';
 import { awaitSwitch, fault, rollWithFault, somePoint } from './rollout.js';
 
@@ -11,7 +11,7 @@ const STEPS = 2;
 export async function simulateChanges(world: World): Promise<void> {
   const { random } = world;
   const fleet = new Fleet(world);
-  const names = world.chooseActions(Object.keys(ACTIONS));
+  const names = world.chooseActions(Object.keys(ACTIONS), Object.keys(REQUESTED_ACTIONS));
   await create(fleet.cluster);
   await fleet.ready();
   await fleet.write('n1');
@@ -21,7 +21,7 @@ export async function simulateChanges(world: World): Promise<void> {
     const id = (random.chance(0.5) ? fleet.cluster.findLeader()?.id : undefined) ?? random.pick(fleet.members);
     world.log(`== ${name} ${id}`);
     world.count(name);
-    await ACTIONS[name]?.(fleet, id);
+    await (ACTIONS[name] ?? REQUESTED_ACTIONS[name])?.(fleet, id);
     await fleet.ready();
   }
   world.log('== the end');

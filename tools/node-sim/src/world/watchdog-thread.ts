@@ -44,13 +44,15 @@ export class Worker {
   #now = 0;
   /** Milliseconds for which the watched thread has computed. */
   #processorTime = 0;
+  /** Whether the watched thread waits for a processor. */
+  #isStarved = false;
   #ticker: { readonly tick: () => void; readonly interval: number } | undefined;
   #onMessage: ((message: unknown) => void) | undefined;
   #isLastTickDue = false;
 
   constructor(source: string, { workerData }: { readonly workerData: { readonly statistics: Descriptors } }) {
     for (const descriptor of Object.values(workerData.statistics ?? {})) closeSync(descriptor);
-    const globals = this.#globals({ ...workerData, statistics: undefined });
+    const globals = this.#globals({ ...workerData, statistics: { stat: 0, status: 0 } });
     Reflect.apply(compileFunction(source, Object.keys(globals)), undefined, Object.values(globals));
     watchdogThreads.set(this.#process, this);
   }
@@ -71,7 +73,8 @@ export class Worker {
    * Lets the running call take that long, in whole ticks. A call that waits uses no processor time.
    * @throws {Error} if the thread ends the process, because the simulation needs its stack back.
    */
-  block(milliseconds: number, { waits = false } = {}): void {
+  block(milliseconds: number, { waits = false, isStarved = false } = {}): void {
+    this.#isStarved = isStarved;
     const process = this.#process;
     this.#now = Math.max(process.kernel.now, process.busyUntil);
     for (const end = this.#now + milliseconds; this.#ticker !== undefined && this.#now < end; ) {
@@ -98,9 +101,14 @@ export class Worker {
     const { world, machine } = process;
     const on = (_: string, listener: (message: unknown) => void): unknown => (this.#onMessage = listener);
     const writeSync = (_: number, line: string): void => this.#schedule(() => world.log(line.trimEnd()));
+    // One text serves as both files of the thread in /proc.
+    const readSync = (_: number, buffer: Buffer): number =>
+      buffer.write(
+        `1 (node) ${this.#isStarved ? 'R' : 'S'}${' 0'.repeat(10)} ${this.#processorTime / 10} 0 \nVmRSS: 0`,
+      );
     const modules: Record<string, object> = {
       'node:worker_threads': { workerData, parentPort: { on } },
-      'node:fs': { writeSync },
+      'node:fs': { readSync, writeSync },
       'node:vm': { runInThisContext: () => this.#send },
     };
     const kill = (): void => {
@@ -111,8 +119,6 @@ export class Worker {
     return {
       process: {
         getBuiltinModule: (name: string) => modules[name],
-        cpuUsage: () => ({ user: 1_000 * this.#processorTime, system: 0 }),
-        memoryUsage: { rss: () => 0 },
         kill: () => this.#schedule(kill),
       },
       performance: { now: () => this.#now },

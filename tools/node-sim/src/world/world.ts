@@ -116,8 +116,10 @@ export class World {
   }
 
   /** With a few kinds of action, each meets the others more often. */
-  chooseActions(names: readonly string[]): string[] {
-    return this.#fixed('actions', names) ?? this.random.shuffled(names).slice(0, 3 + this.random.int(6));
+  chooseActions(names: readonly string[], onRequest: readonly string[] = []): string[] {
+    return (
+      this.#fixed('actions', [...names, ...onRequest]) ?? this.random.shuffled(names).slice(0, 3 + this.random.int(6))
+    );
   }
 
   #fixed<T extends string>(name: string, values: readonly T[]): T[] | undefined {
