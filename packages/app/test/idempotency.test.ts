@@ -157,7 +157,8 @@ describe('an idempotency key', () => {
 
   it('goes after its hour for an erasure, for a new key, and beyond a quarter of maxBytes', () => {
     const log = new TestLog(counter({ maxBytes: 2_000 }));
-    const fill = (prefix: string) => Array.from({ length: 17 }, (_, i) => ((log.date += 1), call(log, prefix + i)));
+    const fill = (prefix: string) =>
+      Array.from({ length: 17 }, (_, i) => ((log.date += 1), call(log, `${prefix}${i}`)));
     const expired = () => log.machine.tasks.results.expiredAt(log.date).bytes;
     fill('a');
     log.date += HOUR;

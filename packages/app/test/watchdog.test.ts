@@ -70,7 +70,10 @@ describe("the watchdog's thread", function () {
     // The thread throws at a message that is no object. The next message replaces that one for the next thread.
     watchdog.post(1 as never);
     watchdog.post({ calls: [] } as never);
+    // An idle thread sleeps, and reads no message until a call begins.
+    watchdog.running = { subject, index: 0, input: 0 };
     while (Watchdog.failure === undefined) await setTimeout(10);
+    watchdog.running = undefined;
     while (Watchdog.failure !== undefined) await setTimeout(10);
     watchdog.running = { subject, index: 0, input: 0 };
     while (!existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import type { SpareKeys } from './idempotency.js';
 import type { LimitedCall } from '../guard/call-limits.js';
 import type { Context, DeclaredApp, EmitOptions } from '../declaration.js';
 import { bugError, invalidValue } from '../errors.js';
@@ -17,6 +16,12 @@ const MAX_DATE = 8.64e15;
 const MAX_ORDERING_KEY = 256;
 
 type NewTask = Omit<Task, 'id' | 'key' | 'sequence' | 'attempts'>;
+
+/** How long the leader keeps expired keys, and how many bytes of them. */
+export interface SpareKeys {
+  readonly time: number;
+  readonly maxBytes: number;
+}
 
 export interface CommandInfo {
   readonly index: number;

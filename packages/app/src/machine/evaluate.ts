@@ -157,9 +157,10 @@ function fire(
   const task = target.tasks.get(info.key ?? '', entry.id);
   if (task?.kind !== 'timer' || task.error !== undefined) return undefined;
   if (commands.pendingError(entry.version) !== undefined) return undefined;
-  const wait = (lastError: string, seconds: unknown): undefined => {
+  const wait = (lastError: string, seconds: unknown): Outcome => {
     const delay = typeof seconds === 'number' && seconds > 0 ? Math.min(1_000 * seconds, REFUSAL_DELAY) : REFUSAL_DELAY;
     target.tasks.put({ ...task, due: info.now + delay, lastError });
+    return undefined;
   };
   target.tasks.delete(task.key, task.id);
   if (entry.refusedFor !== undefined) return wait(FUNCTION_SUSPENDED, entry.refusedFor);

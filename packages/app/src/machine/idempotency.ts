@@ -10,7 +10,7 @@ import { invalidValue, isUnexpected } from '../errors.js';
 import { hashEncoded, hashText } from '../state/digest.js';
 import { jsonCopyOf } from '../state/json-copy.js';
 import { encodeKey } from '../state/keys.js';
-import type { CommandInfo } from './context.js';
+import type { CommandInfo, SpareKeys } from './context.js';
 import { keyTime } from './key-clock.js';
 import type { Idempotency } from './messages.js';
 import { MAX_BYTES_OF_SHARD_KEY, MAX_STORED_ERROR, type StoredResult } from './stored-results.js';
@@ -25,12 +25,6 @@ export const DEFAULT_MAX_BYTES = 64 * 1024 * 1024;
 const MAX_RESULT_BYTES = 64 * 1024;
 /** A command deletes this many expired results, and more only to free space for its own. */
 const EXPIRED_PER_COMMAND = 64;
-
-/** How long the leader keeps expired keys, and how many bytes of them. */
-export interface SpareKeys {
-  readonly time: number;
-  readonly maxBytes: number;
-}
 
 export function spareKeysOf(options: IdempotencyOptions | undefined, hasMemory: boolean): SpareKeys | undefined {
   if (options?.ttl !== undefined) return undefined;

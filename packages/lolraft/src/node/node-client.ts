@@ -20,6 +20,7 @@ const MAX_WAITING = 100;
 
 /** What the group of a node shows of its start. */
 export interface Standing {
+  readonly hasLeader: boolean;
   /** Whether its store has ever had a leader, also before this start. */
   readonly hasHadLeader: boolean;
   readonly isMember: boolean;
@@ -37,12 +38,14 @@ export interface Standing {
  * A removed node sees no leader and is never added, so its removal ends both waits.
  */
 export class NodeClient extends RaftClient {
+  /** Until the node sees a leader, it may yet learn of its removal. */
   #isStarting: boolean;
+  #hasHadLeader = false;
   /** Resolves once the node is a member or has stopped, or the client closes. Undefined if no write waits for that. */
   #added: Promise<void> | undefined;
   #resolveAdded: (() => void) | undefined;
   #waiting = 0;
-  /** Aborts the calls that have no timeout. Its reason is the `RemovedError`. */
+  /** Aborts the calls of a starting node. Its reason is the `RemovedError`. */
   readonly #removal = new AbortController();
 
   constructor(options: RaftClientOptions) {
@@ -53,9 +56,10 @@ export class NodeClient extends RaftClient {
   }
 
   /** Call it with the standing at the start, and after each change. */
-  follow({ hasHadLeader, isMember, failure }: Standing): void {
+  follow({ hasLeader, hasHadLeader, isMember, failure }: Standing): void {
+    this.#hasHadLeader ||= hasHadLeader;
     if (failure instanceof RemovedError) this.#removal.abort(failure);
-    else if (hasHadLeader) this.#isStarting = false;
+    else if (hasLeader) this.#isStarting = false;
     if (isMember || failure !== undefined) this.#releaseWrites();
   }
 
@@ -115,7 +119,7 @@ export class NodeClient extends RaftClient {
   #withTimeout<O extends CallerOptions>(options: O | undefined): O | CallerOptions | undefined {
     if (!this.#isStarting || options?.timeout !== undefined) return options;
     const signal = AbortSignal.any([this.#removal.signal, ...(options?.signal === undefined ? [] : [options.signal])]);
-    return { ...options, timeout: NO_TIMEOUT, signal };
+    return this.#hasHadLeader ? { ...options, signal } : { ...options, timeout: NO_TIMEOUT, signal };
   }
 }
 

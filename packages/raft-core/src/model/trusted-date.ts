@@ -1,6 +1,6 @@
-/** The range of dates that a clock is trusted to show, in milliseconds since 1970. */
-export const EARLIEST_DATE = Date.UTC(2026, 0);
-const LATEST_DATE = Date.UTC(2112, 0);
+/** The range of dates that a clock is trusted to show, in milliseconds since 1970: the years 2026 to 2111. */
+export const EARLIEST_DATE = 1_767_225_600_000;
+const LATEST_DATE = 4_481_049_600_000;
 
 /**
  * The date from which a restore or recovery derives its numbers. A wrong clock must not use up the safe integers, or an
