@@ -304,7 +304,10 @@ export class GroupBackups {
     try {
       const first = await parts.next();
       const index = first.value?.index;
-      if (!isFirst && index === firstIndex) return markSaved();
+      if (!isFirst && index === firstIndex) {
+        markSaved();
+        return;
+      }
       // It follows the snapshot, so a restore to a date or an entry gets no later write.
       const entry = await this.#upload.storeNewEntry();
       const stamp = { index: entry.index, tag: tagOf(entry), date: Date.now() };
