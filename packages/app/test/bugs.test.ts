@@ -322,7 +322,7 @@ describe('the incidents of a node', () => {
     const fails = (...list: Partial<Incident>[]): boolean | undefined => {
       const incidents = new Incidents(undefined);
       for (const each of list) incidents.add({ ...INCIDENT, date: Date.now(), ...each });
-      return incidents.refusal('a', 1, 1_000)?.failsTimer;
+      return incidents.refusal('a', 1, 1_000)?.hasExceeded;
     };
     const slow = { cause: 'slow' } as const;
     expect([fails(slow), fails({ input: 2 }, { input: 3 })]).to.deep.equal([false, false]);

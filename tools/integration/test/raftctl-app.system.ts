@@ -271,7 +271,7 @@ describe('raftctl app', function () {
     expect(await fails(1, ...as('read'), 'command', 'pay', '1', '--json')).to.include('PERMISSION_DENIED');
     expect(await fails(1, ...as('read'), 'drop', 'key', '--json')).to.include('PERMISSION_DENIED');
     expect(await fails(1, ...as('write'), 'log', '--json')).to.include('PERMISSION_DENIED');
-    expect(await ok(...as('admin'), 'log')).to.match(/Z {2}pay +-5\n$/);
+    expect(await ok(...as('admin'), 'log')).to.match(/Z {2}pay +\(private\)\n$/);
   });
 
   it('works with hostApp, and says so if a node has an older build or no declared app', async () => {

@@ -6,6 +6,8 @@ export interface SharedHost {
   readonly migrations: Semaphore;
   /** Held while a group asks for the leadership to migrate, so that the calls of the others need not wait for it. */
   readonly invitations: Semaphore;
+  /** `hasEnded`: some group has ended its takeover. A replica that begins later is no part of the host's start. */
+  readonly start: { hasEnded: boolean };
   /** The heap bytes that the states of the other groups take. */
   otherBytes(): number;
 }

@@ -5,9 +5,11 @@
 //    Only the members' descriptions record that, so it ends once the last node of the later build has stopped.
 // 2. A node whose build is replaced does not ask, and replaces no build.
 // 3. A node asks once for each start: until its build leads or is replaced, and for `TAKEOVER_TIMEOUT` at most.
+// 4. On shards, a replica that a move brings to a running host does not make that host unready.
 import type { AppHost } from '@lolraft/raft-core';
 import { parseDescription } from '../group/members.js';
 import { type Manifest, sourceHash } from '../manifest.js';
+import type { SharedHost } from './shared-host.js';
 
 /** Milliseconds after its start within which a new build usually leads. */
 export const TAKEOVER_TIMEOUT = 30_000;
@@ -28,12 +30,17 @@ interface VoterBuild {
 export class Takeover {
   /** See `BuildDescription.replaced`. */
   replaced: readonly string[] = [];
+  /** See rule 4. */
+  readonly delaysReadiness: boolean;
+  readonly #start: SharedHost['start'];
   readonly #host: AppHost;
   readonly #id: string;
   readonly #startedAt: number;
   #stage: 'looking' | 'asking' | 'ended' = 'looking';
 
-  constructor(host: AppHost, own: Manifest) {
+  constructor(host: AppHost, own: Manifest, start: SharedHost['start'] = { hasEnded: false }) {
+    this.delaysReadiness = !start.hasEnded;
+    this.#start = start;
     this.#host = host;
     this.#id = commandsId(own);
     this.#startedAt = host.clock.now();
@@ -54,6 +61,7 @@ export class Takeover {
 
   end(): void {
     this.#stage = 'ended';
+    this.#start.hasEnded = true;
   }
 
   /** Reads the voters' builds. @param isCurrent whether this node has reached a leader, which should thus respond. */

@@ -28,8 +28,14 @@ const FIRST_STREAM_TIMEOUT = 1_000;
 const ENDED = 'the watch has left this stream';
 const clock = systemClock();
 
+/** Whether the query is refused for a while, and has not itself exceeded its limit. */
+function isDelayed(error: unknown): boolean {
+  if (!(error instanceof AppError && error.appCode === FUNCTION_SUSPENDED)) return false;
+  return (error.data as { readonly hasExceeded?: boolean } | undefined)?.hasExceeded !== true;
+}
+
 function isPermanent(error: unknown): boolean {
-  if (error instanceof AppError && [VERSION_PENDING, FUNCTION_SUSPENDED].includes(error.appCode)) return false;
+  if (isDelayed(error) || (error instanceof AppError && error.appCode === VERSION_PENDING)) return false;
   return !(error instanceof RaftError) || PERMANENT.has(error.code);
 }
 
@@ -200,7 +206,7 @@ class Watch {
     if (readsFirst)
       await this.#readFirst(signal).catch((error: unknown) => {
         // The loop waits for the end of a refusal.
-        if (!(error instanceof AppError && error.appCode === FUNCTION_SUSPENDED)) throw error;
+        if (!isDelayed(error)) throw error;
       });
     for (let failures = 1; !signal.aborted; failures++) {
       const known = this.#writes.count;

@@ -63,7 +63,7 @@ export const refusals = new WeakMap<object, Refusal>();
  *   `runWatchdog`.
  * - A call is known by its function and its client's input, because a schema's output may differ at each attempt.
  * - A refusal only delays work: a caller may retry it, and a watch and a timer wait for its end. Only a run of its own
- *   can fail a timer. See `Incidents`.
+ *   can fail a timer or end a watch, which would otherwise end a process after each refusal. See `Incidents`.
  */
 export class CallLimits {
   readonly #deps: Omit<CallLimitsDeps, 'host'> & Pick<AppHost, 'node' | 'group'>;
@@ -201,9 +201,9 @@ export class CallLimits {
     if (refusal === undefined) return;
     const { message = `${what} has ended this node's process: correct it`, isOfInput, seconds } = refusal;
     const error = bugError(
-      isTimer === true && refusal.failsTimer ? LIMIT_EXCEEDED : FUNCTION_SUSPENDED,
+      isTimer === true && refusal.hasExceeded ? LIMIT_EXCEEDED : FUNCTION_SUSPENDED,
       `${message}. This node refuses it with ${isOfInput ? 'this' : 'any'} input for ${seconds} s or longer`,
-      { data: { seconds } },
+      { data: { seconds, hasExceeded: refusal.hasExceeded } },
     );
     refusals.set(error, refusal);
     throw error;

@@ -40,7 +40,7 @@ export interface Refusal extends Pick<Incident, 'message'> {
   readonly isOfInput: boolean;
   readonly seconds: number;
   /** Whether runs with this input have shown that it exceeds its limits. See `RULES`. */
-  readonly failsTimer: boolean;
+  readonly hasExceeded: boolean;
 }
 
 /**
@@ -170,11 +170,11 @@ export class Incidents {
       const oldest = same ?? all.at(-anyInput);
       if (oldest === undefined) continue;
       const own = this.#all.filter((each) => each.code === code && each.input === input);
-      const failsTimer = own.some(
+      const hasExceeded = own.some(
         (one) => own.filter((each) => each.cause === one.cause).length >= RULES[one.cause].timer,
       );
       const seconds = Math.ceil(timeLeft(oldest) / 1_000);
-      return { message: oldest.message, isOfInput: same !== undefined, seconds, failsTimer };
+      return { message: oldest.message, isOfInput: same !== undefined, seconds, hasExceeded };
     }
     return undefined;
   }

@@ -268,7 +268,7 @@ export class Scheduler {
       output = encodeTaskInput(checkEncoded(schemas, name, input), `the timer for ${name}`);
     } catch (error) {
       const refusal = refusals.get(error as object);
-      if (refusal?.failsTimer === false && this.#leader.machine.mode === 'changes')
+      if (refusal?.hasExceeded === false && this.#leader.machine.mode === 'changes')
         return writeEntry(this.#leader, { ...entry, refusedFor: refusal.seconds });
       return writeEntry(this.#leader, { ...entry, error: errorMessage(error) });
     }

@@ -14,14 +14,20 @@ const hosts = new WeakMap<Workers, Host>();
 export class HostShare implements SharedHost {
   readonly invitations: Semaphore;
   readonly migrations: Semaphore;
+  readonly start: SharedHost['start'];
   readonly #host: Host;
   #bytes = 0;
 
   constructor(workers: Workers) {
-    const host = hosts.get(workers) ?? { invitations: new Semaphore(1), migrations: new Semaphore(1), bytes: 0 };
+    const host = hosts.get(workers) ?? {
+      invitations: new Semaphore(1),
+      migrations: new Semaphore(1),
+      start: { hasEnded: false },
+      bytes: 0,
+    };
     hosts.set(workers, host);
     this.#host = host;
-    ({ invitations: this.invitations, migrations: this.migrations } = host);
+    ({ invitations: this.invitations, migrations: this.migrations, start: this.start } = host);
   }
 
   otherBytes(): number {

@@ -54,6 +54,15 @@ describe('the app of a shard', () => {
     });
   });
 
+  it('lets only an administrator read the copy of a move', () => {
+    const app = new ShardApp(mapApp(), { begins: 'with everything' });
+    const copy = encodeShardQuery({ type: 'copy', move: 1, round: 0, from: '', maxBytes: 1 });
+    expect([copy, encodeShardQuery({ type: 'standing' })].map((each) => app.roleOfQuery(each))).to.eql([
+      'admin',
+      'read',
+    ]);
+  });
+
   it('gives the same responses if the app is asynchronous or works in steps', async () => {
     const log = (): AppliedCommand[] => entries(put('z'), LEAVE, put('z', 'new'), LAST_ROUND, put('z'), put('a'));
     const plain = new ShardApp(mapApp(), { begins: 'with everything' }).apply(log());

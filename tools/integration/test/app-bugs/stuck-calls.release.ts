@@ -10,14 +10,9 @@ describe('a call that does not return', function () {
     await using service = await startService('database', ['n1', 'n2', 'n3']);
     const { client } = service;
     await client.commands.add();
-    const ending = new AbortController();
-    const watched = client.watch.endless(undefined, { signal: ending.signal }).next();
-    await service.supervise(until(() => service.restarts >= 1, 'the node has ended'));
-    expect(await service.supervise(failure(client.queries.endless()))).to.include(
+    expect(await service.supervise(failure(client.watch.endless().next()))).to.include(
       'FUNCTION_SUSPENDED the query endless',
     );
-    ending.abort();
-    expect(await watched, 'the watch has waited').to.include({ done: true });
     expect(await service.supervise(client.commands.add())).to.equal(2);
     await service.supervise(client.commands.selectLater());
     const timer = await service.supervise(until(async () => (await client.failures())[0], 'the timer fails'));
