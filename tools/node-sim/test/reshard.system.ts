@@ -14,7 +14,7 @@ describe('a sharded app in the simulation', function () {
   });
 
   it('restores shards of which only some are migrated', () => {
-    expectToPass('--scenario reshard --plot failing --hosts 3 --seeds 2', { 'unequal shards': 1, restore: 1 });
+    expectToPass('--scenario reshard --plot failing --hosts 3 --seeds 5', { 'unequal shards': 1, restore: 1 });
   });
 
   it('joins no shards with different tables, and repeats its trace', () => {
@@ -26,7 +26,7 @@ describe('a sharded app in the simulation', function () {
   });
 
   it('switches all shards at one version, although a host is down', () => {
-    expectToPass('--scenario reshard --plot upgrade --hosts 6 --seeds 17,18', { 'host down': 1, switch: 12 });
+    expectToPass('--scenario reshard --plot upgrade --hosts 6 --seeds 17,21', { 'host down': 1, switch: 12 });
   });
 
   it('has equal replicas after the switch, if they differed before', () => {
