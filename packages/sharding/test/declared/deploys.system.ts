@@ -78,6 +78,8 @@ describe('a deploy on shards', function () {
       bank1.commands.deposit(state, { owner, amount: 2 * amount });
     const edited = shardApp(defineApp({ ...bank1, commands: { ...bank1.commands, deposit } }), sharded1.keys);
     for (const id of ['h1', 'h2', 'h3']) await cluster.deploy(edited, [id]);
+    const isReady = () => [...cluster.apps.values()].every((app) => app.localReport().buildProblem === undefined);
+    await until(isReady, 'the last host has started');
     const problems = new Set<string | undefined>();
     const timer = setInterval(() => cluster.apps.forEach((app) => problems.add(app.localReport().buildProblem)), 2);
     await cluster.admin
