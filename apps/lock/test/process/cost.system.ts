@@ -120,8 +120,9 @@ describe('cost of the lock service, in three processes', function () {
         300_000,
       );
       const movedIn = performance.now() - moved;
-      const { lastIndex: lastAfter } = await cluster.status((await cluster.led()) ?? 0);
-      expect(lastAfter - lastBefore, 'only new leaders append entries, retries do not').to.be.below(10);
+      // The number of entries that clear checkpoints grows with the time that the change takes.
+      const commands = cluster.commandsAfter((await cluster.led()) ?? 0, lastBefore);
+      expect(new Set(commands), 'retries append no entries').to.deep.equal(new Set(['checkpointSessions']));
       for (const node of await cluster.metrics(...STATE, 'lol_lock_sessions_expired_total'))
         expect(node).to.include({ ...all, lol_lock_sessions_expired_total: 0 });
       expect(failures).to.deep.equal([]);

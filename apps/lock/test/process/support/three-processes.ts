@@ -1,8 +1,16 @@
+import { execFileSync } from 'node:child_process';
+import { cpSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { bytesFromJson } from '@lolraft/cli/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { nodeId, type NodeStatus } from '@lolraft/raft-core';
 import { type Command, makeLeader, ProcessCluster, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
+import { decodeCommand } from '../../../src/machine/codec/command-codec.js';
 import { PROGRAM } from '../../support/program.js';
+
+const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
 
 const NODES = [0, 1, 2] as const;
 
@@ -75,6 +83,18 @@ export class ThreeProcesses extends ProcessCluster {
   /** Hands leadership to another node. */
   async handOver(to: number): Promise<void> {
     await makeLeader(this.#client, nodeId(`n${to}`));
+  }
+
+  /** The types of the commands in a node's log. It reads a copy, because the node has locked its directory. */
+  commandsAfter(node: number, index: number): string[] {
+    const copy = path.join(this.folder, 'copy');
+    cpSync(this.node(`n${node}`).dataDir, copy, { recursive: true, filter: (file) => !statSync(file).isSocket() });
+    const args = [RAFTCTL, 'log', 'dump', copy, '--from', String(index + 1), '--payload', '--json'];
+    const lines = execFileSync(process.execPath, args, { encoding: 'utf8', maxBuffer: Infinity }).trim().split('\n');
+    return lines
+      .map((line) => JSON.parse(line))
+      .filter(({ kind }) => kind === 'command')
+      .map(({ payload }) => decodeCommand(bytesFromJson(payload)!).type);
   }
 
   /** Each node's values of these metrics. */
