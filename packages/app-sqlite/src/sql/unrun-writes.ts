@@ -27,7 +27,10 @@ export function trackWrites<T extends object>(state: T): T {
 /** @throws {AppError} by rule 3. */
 export function checkWritesHaveRun({ unrunWrites }: Call): void {
   for (const kind of unrunWrites?.values() ?? [])
-    throw bugError('ASYNC_FUNCTION', `Drizzle's ${kind} was built, but has not run: add run() to its end`);
+    throw bugError(
+      'ASYNC_FUNCTION',
+      `Drizzle's ${kind} was built, but has not run: add run(), or build it only where it runs`,
+    );
 }
 
 function isDrizzle(value: unknown): boolean {

@@ -209,6 +209,13 @@ describe('a deploy', () => {
       await cluster.deploy(nested(settings, { other: () => undefined }));
     });
 
+    it("does not take today's date for new", async () => {
+      const onDay = (day: number) => nested(() => ({ [`2027-01-${day}`]: 0 }));
+      await using cluster = await Cluster.of(onDay(10));
+      await cluster.deploy(onDay(11));
+      expect(await cluster.client.commands.unset('tax')).to.equal(true);
+    });
+
     it('accepts those of the first leader of a state without a baseline, and no later ones', async () => {
       const old = nested(() => ({ tax: 1 }));
       // This build records no baseline, like one with 0.4.0.

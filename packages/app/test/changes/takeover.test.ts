@@ -1,4 +1,5 @@
 import { expect } from 'chai';
+import { versionOf } from '../../src/define-app.js';
 import { defineApp } from '../../src/index.js';
 import { AppCluster, MINUTE } from '../support/cluster.js';
 
@@ -32,6 +33,18 @@ describe('a voter with newer commands', () => {
     await cluster.makeLeader('n1');
     await cluster.pass(MINUTE);
     expect((await cluster.leader()).id).to.equal('n1');
+  });
+
+  it('also leads in the upgrade that records the baseline of nested fields', async () => {
+    const state = () => ({ settings: { tax: 1 } });
+    const old = defineApp({ name: 'builds', state, commands: { build: (): string => 'first' } });
+    // This build records no baseline, like one with 0.4.0.
+    Object.assign(versionOf(old).manifest, { isBaseline: undefined, fields: ['gone (Table)'] });
+    await using cluster = await new AppCluster(old, 3).start();
+    await cluster.makeLeader('n1');
+    await cluster.client.commands.build();
+    const edited = defineApp({ name: 'builds', state, commands: { build: (): string => 'second' } });
+    expect(await deploy(cluster as never, 'n2', edited as never)).to.equal('second');
   });
 
   it('keeps leading when an old node restarts in the middle of the deploy', async () => {
