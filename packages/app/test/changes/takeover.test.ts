@@ -44,7 +44,7 @@ describe('a voter with newer commands', () => {
     await cluster.makeLeader('n1');
     await cluster.client.commands.build();
     const edited = defineApp({ name: 'builds', state, commands: { build: (): string => 'second' } });
-    expect(await deploy(cluster as never, 'n2', edited as never)).to.equal('second');
+    expect(await deploy(cluster as never, 'n2', edited)).to.equal('second');
   });
 
   it('keeps leading when an old node restarts in the middle of the deploy', async () => {
