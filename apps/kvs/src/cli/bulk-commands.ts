@@ -34,7 +34,7 @@ function dump(): Command {
       'after',
       '\nEach line is {"key": "...", "value": "..."}. A key with a lease also has "lease": {"id", "ttl", "left"}, in\n' +
         'milliseconds. All else is dropped, such as revisions, and leases without keys.\n' +
-        'The first and the last line also have the field "dump", by which load notices a dump that is cut short.\n' +
+        'Each line also has the field "dump", by which load notices missing lines.\n' +
         'If the revision is compacted meanwhile, the dump fails: repeat it, or save a snapshot.\n',
     )
     .action(async (options: ClientOptions & { readonly prefix?: string }) => {
@@ -55,7 +55,7 @@ function dump(): Command {
 
 function load(): Command {
   return addClientOptions(new Command('load').description('set all keys of a dump, from standard input'))
-    .option('--partial', 'accept a dump that lacks its last line, as after head or grep')
+    .option('--partial', 'accept a dump that lacks lines, as after head or grep')
     .addHelpText(
       'after',
       '\nIt writes up to 128 keys at a time, each batch atomically. It checks a file before the first write.\n' +
@@ -137,7 +137,7 @@ async function* write(
 
 function tooLarge({ line, key }: NumberedPair, cause: RaftError): RaftError {
   const name = JSON.stringify(bytesToJson(key.subarray(0, SHOWN_KEY_BYTES)));
-  const advice = 'leave the line out, or raise --max-value-bytes of the nodes';
+  const advice = 'leave the line out and add --partial, or raise --max-value-bytes of the nodes';
   return new RaftError(cause.code, `line ${line}, key ${name}: ${cause.message}; ${advice}`, { cause });
 }
 

@@ -1,8 +1,9 @@
 // The lines of a dump.
 //
 // 1. Each line is a key and its value, so that filters such as jq and grep meet no other kind of line.
-// 2. In a dump of several keys, the first line also has `"dump":"first"`, and the last one `"dump":"last"`.
-// 3. An input with more first lines than last ones is cut short. Any other may be filtered, sorted or hand-written.
+// 2. Each line has a mark: `"dump":"more"`, or in the last one `"dump":"last of 200"`, which counts the dump's lines.
+//    So a filter is noticed whichever lines it keeps, and two dumps of similar stores differ in few lines.
+// 3. An input must have as many marked lines as its last lines count. Their order is free, and unmarked ones are extra.
 import { bytesToJson } from '@lolraft/cli';
 import { bytesFromJson } from '@lolraft/cli/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
@@ -26,7 +27,8 @@ export interface Pair extends Pick<KeyValue, 'key' | 'value'> {
   readonly lease?: LeaseTime | undefined;
 }
 
-type Mark = 'first' | 'last';
+const MORE = 'more';
+const LAST = /^last of ([1-9]\d{0,14})$/;
 
 /** A pair, and the number of its line. */
 export interface NumberedPair extends Pair {
@@ -41,20 +43,20 @@ export async function* dumpLines(pairs: AsyncIterable<Pair>): AsyncGenerator<Uin
   let held: Pair | undefined;
   let count = 0;
   for await (const pair of pairs) {
-    if (held !== undefined) yield lineOf(held, count === 1 ? 'first' : undefined);
+    if (held !== undefined) yield lineOf(held, MORE);
     held = pair;
     count++;
   }
-  if (held !== undefined) yield lineOf(held, count === 1 ? undefined : 'last');
+  if (held !== undefined) yield lineOf(held, `last of ${count}`);
 }
 
-function lineOf({ key, value, lease: time }: Pair, dump?: Mark): Uint8Array {
+function lineOf({ key, value, lease: time }: Pair, dump: string): Uint8Array {
   const lease = time && { id: time.id, ttl: time.ttl, left: time.left };
   return Buffer.from(JSON.stringify({ key: bytesToJson(key), value: bytesToJson(value), lease, dump }));
 }
 
 interface ReadOptions {
-  /** Accepts an input that is cut short. */
+  /** Accepts an input that lacks lines. */
   readonly partial?: boolean | undefined;
   /** Called once for each kind of thing that is dropped, at its first line. */
   readonly warn?: (text: string) => void;
@@ -62,7 +64,7 @@ interface ReadOptions {
 
 /**
  * Parses a dump, skipping blank lines.
- * @throws {InvalidArgumentError} with the line number; or at the end, if the dump is cut short.
+ * @throws {InvalidArgumentError} with the line number; or at the end, if the dump lacks lines.
  */
 export async function* pairsOf(
   source: AsyncIterable<unknown>,
@@ -75,24 +77,37 @@ export async function* pairsOf(
     found.add(finding);
     warn?.(`from line ${line} on, ${found.size > MAX_WARNINGS ? 'further warnings are left out' : finding}`);
   };
-  const marks = { first: 0, last: 0 };
+  let [marked, counted] = [0, 0];
   for await (const bytes of linesOf(source)) {
     const parsed = parsePair(bytes, `line ${++line}`, notice);
     if (parsed === undefined) continue;
-    if (parsed.mark !== undefined) marks[parsed.mark]++;
+    if (parsed.counts !== undefined) marked++;
+    counted += parsed.counts ?? 0;
     yield { ...parsed.pair, line };
   }
-  if (marks.first > marks.last && partial !== true)
-    throw new InvalidArgumentError(
-      'the dump lacks its last line, which has "dump":"last", so it is cut short: copy or dump it again. ' +
-        'If you have left out lines on purpose, add --partial',
-    );
+  if (marked !== counted && partial !== true) throw notWhole(marked, counted);
+}
+
+function notWhole(marked: number, counted: number): InvalidArgumentError {
+  const finding =
+    marked < counted
+      ? `lacks ${counted - marked} of its ${counted} lines`
+      : `lacks at least 1 line: no last line, with "dump":"last of N", counts ${marked - counted} of its lines`;
+  return new InvalidArgumentError(
+    `the dump ${finding}. Copy or dump it again. If you have left out or repeated lines on purpose, add --partial`,
+  );
+}
+
+interface ParsedLine {
+  readonly pair: Pair;
+  /** The number of lines that its mark counts: 0 unless it is a last line, and undefined without a mark. */
+  readonly counts: number | undefined;
 }
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 /** Undefined for a blank line. */
-function parsePair(line: Buffer, where: string, notice: Notice): { pair: Pair; mark: Mark | undefined } | undefined {
+function parsePair(line: Buffer, where: string, notice: Notice): ParsedLine | undefined {
   let parsed: unknown;
   try {
     const text = utf8.decode(line);
@@ -111,15 +126,21 @@ function parsePair(line: Buffer, where: string, notice: Notice): { pair: Pair; m
   const lease = leaseOf(others['lease'], where);
   const pair = { key: bytesOf(key, `the key of ${where}`), value: bytesOf(value, `the value of ${where}`), lease };
   const inner = [key, value].flatMap((each) => Object.keys(fieldsOf(each)).filter((name) => name !== 'base64'));
-  const mark = (['first', 'last'] as const).find((each) => each === others['dump']);
-  const used = [lease && 'lease', mark && 'dump'];
+  const counts = countOf(others['dump']);
+  const used = [lease && 'lease', counts !== undefined && 'dump'];
   const dropped = Object.keys(others).filter((name) => !used.includes(name));
   for (const name of [...dropped, ...inner]) {
     const effect = lease === undefined && (name === 'lease' || name === 'ttl') ? ', so the keys never expire' : '';
     notice(`the field ${printable(JSON.stringify(name.slice(0, SHOWN_NAME_LENGTH)))} is dropped${effect}`);
   }
   if (looksLikeBase64(key, value)) notice(`keys and values that look like base64 are stored as text. ${FROM_ETCD}`);
-  return { pair, mark };
+  return { pair, counts };
+}
+
+function countOf(mark: unknown): number | undefined {
+  if (mark === MORE) return 0;
+  const digits = typeof mark === 'string' ? LAST.exec(mark)?.[1] : undefined;
+  return digits === undefined ? undefined : Number(digits);
 }
 
 /** Undefined unless it is an object: other JSON, such as that of `kvs range`, has only the id, and no time. */

@@ -47,8 +47,8 @@ describe('kvs dump and load', function () {
     expect((await kvs(['dump'])).out === dumped.out).to.equal(true);
   });
 
-  describe('with a dump that is cut at the end of a line', () => {
-    const CUT = 'lacks its last line';
+  describe('with a dump that lacks whole lines', () => {
+    const CUT = 'lacks at least 1 line';
     let lines: string[];
     const loaded = async (): Promise<number> => Number((await kvs(['range', '--prefix', 'cut/', '--count'])).out);
 
@@ -66,21 +66,45 @@ describe('kvs dump and load', function () {
         return promisify(execFile)('sh', ['-c', script, process.execPath, PROGRAM], { cwd: folder.path });
       };
       expect(await load(lines.slice(0, -1)).catch(String)).to.include(CUT);
+      expect(await load(lines.slice(3)).catch(String)).to.include('lacks 3 of its 200 lines');
+      expect(await load(lines.toSpliced(150, 1)).catch(String)).to.include('lacks 1 of its 200 lines');
       expect(await load([...lines, 'no JSON']).catch(String)).to.include('is no JSON');
       expect(await loaded()).to.equal(0);
       expect(await load(lines)).to.include({ stdout: 'loaded 200\n' });
       expect(await load(['a title', ...lines], 'read title;')).to.include({ stdout: 'loaded 200\n' });
     });
 
-    it('fail at the end of a pipe, also if a whole dump follows, unless a part is meant', async () => {
-      const load = (kept: readonly string[], ...flags: string[]) => kvs(['load', ...flags], `${kept.join('\n')}\n`);
-      for (const kept of [lines.slice(0, 1), lines.slice(0, -1), [...lines.slice(0, 5), ...lines]]) {
+    const load = (kept: readonly string[], ...flags: string[]) => kvs(['load', ...flags], `${kept.join('\n')}\n`);
+
+    it('fail at the end of a pipe, whichever lines are left, unless a part is meant', async () => {
+      for (const [kept, finding] of [
+        [lines.slice(0, 1), CUT],
+        [lines.slice(3, 9), CUT],
+        [[...lines.slice(0, 5), ...lines], CUT],
+        [lines.slice(-1), 'lacks 199 of its 200 lines'],
+        [[...lines, ...lines.toSpliced(7, 2)], 'lacks 2 of its 400 lines'],
+        [lines.with(7, '{"key":"cut/other","value":"x"}'), 'lacks 1 of its 200 lines'],
+      ] as const) {
         const { code, err } = await load(kept);
-        expect([code, err.includes(CUT)], err).to.deep.equal([2, true]);
-        expect(await load(kept, '--partial')).to.include({ code: 0, err: '' });
+        expect(code, err).to.equal(2);
+        expect(err).to.include(finding).and.include('add --partial');
+        expect(await load(kept, '--partial')).to.deep.equal({ code: 0, out: `loaded ${kept.length}\n`, err: '' });
       }
-      const filtered = lines.filter((_, i) => i !== 7);
-      for (const kept of [filtered, lines.slice(1), lines.slice(3, 9), lines.toReversed(), [...lines, ...lines]])
+    });
+
+    it('accept all lines in any order and form, and lines without marks', async () => {
+      const parsed = lines.map((line) => JSON.parse(line) as Record<string, unknown>);
+      const rewritten = parsed.map(({ key, value, dump }) =>
+        JSON.stringify({ dump, value, key }).replaceAll(':', ': '),
+      );
+      const unmarked = parsed.slice(3, 9).map(({ key, value }) => JSON.stringify({ key, value }));
+      for (const kept of [
+        lines.toReversed(),
+        [...lines, ...lines].sort(),
+        rewritten,
+        unmarked,
+        [...lines, ...unmarked],
+      ])
         expect(await load(kept)).to.deep.equal({ code: 0, out: `loaded ${kept.length}\n`, err: '' });
       expect(await load([(await kvs(['dump', '--prefix', 'cut/199'])).out])).to.include({ out: 'loaded 1\n' });
     });
