@@ -124,7 +124,11 @@ describe('nodes with SQLite', function () {
     await save('second');
     expect(readFileSync(old.path('second'))).to.deep.equal(readFileSync(old.path('first')));
     damage('t');
-    expect(await failure(save('bad'))).to.include('malformed');
+    expect(await failure(save('bad')))
+      .to.include('malformed')
+      .and.not.include('WAL');
+    const withoutWal = backUpDatabase({ database, to: old.path('bad'), sqlite: BINDING, withoutWal: true });
+    expect(await failure(withoutWal)).to.match(/malformed.*If its WAL is lost/);
     expect(readdirSync(old.folder)).to.have.members(['n1', 'first', 'second']);
 
     await using cluster = await Cluster.of(2);
@@ -153,7 +157,8 @@ describe('nodes with SQLite', function () {
     expect(await save('killed')).to.be.above(closed);
     rmSync(`${database}-wal`);
     // A refusal must not leave an empty WAL, with which the second attempt would pass.
-    for (const to of ['first', 'second']) expect(await failure(save(to))).to.match(/-wal is missing.*withoutWal/);
+    for (const to of ['first', 'second'])
+      expect(await failure(save(to))).to.match(/-wal is missing.*pass withoutWal: true/);
     expect(await failure(save('text', { withoutWal: 'false' }))).to.include('-wal is missing');
     expect(readdirSync(old.folder)).to.have.members(['n1', 'closed', 'killed']);
     expect(await save('old', { withoutWal: true })).to.equal(closed);

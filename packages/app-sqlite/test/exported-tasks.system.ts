@@ -89,7 +89,9 @@ describe('the tasks of an export', function () {
       const starting = startIn(cluster, { bootstrap: 'manual' });
       const init = (...flags: string[]): Promise<unknown> =>
         raftctl('init', '--endpoints', cluster.members['n1']!, '--from', ...flags);
-      expect(await failure(init(live))).to.include(PENDING);
+      expect(await failure(init(live)))
+        .to.include(PENDING)
+        .and.include('--tasks keep or --tasks drop');
       const fate = choice === 'keep' ? 'kept, and will run' : 'dropped';
       expect(JSON.stringify(await init(live, '--tasks', choice))).to.include(`are ${fate} (timers: 1, effects: 1)`);
       const node = await starting;
@@ -98,7 +100,10 @@ describe('the tasks of an export', function () {
     });
 
   it('make the option restore refuse until it has a choice', async () => {
-    expect(await failure(restored(live))).to.include(PENDING);
+    expect(await failure(restored(live)))
+      .to.include(PENDING)
+      .and.include("restore: { from, tasks: 'keep' }");
+    expect(await failure(restored({ from: live }))).to.include("add tasks: 'keep' or 'drop'");
     expect(await restored({ from: live, tasks: 'drop' })).to.deep.equal([0, 0, 1]);
   });
 

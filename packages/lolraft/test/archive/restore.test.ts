@@ -42,7 +42,10 @@ describe('a restore from an archive', function () {
       [{ before: before + 1_000 }, /ends earlier, at entry/],
       [{ before, at }, /either at or before/],
       [{ cluster: 'x' }, /no backup of the cluster x/],
-      [{ from: cluster.path('typo') }, /is no archive: name its folder/],
+      [
+        { from: cluster.path('typo') },
+        /is no archive: name its folder.*plain SQLite file, add tasks: 'keep' or 'drop'/,
+      ],
       [{ index: 5 }, /has no option "index"/],
     ] as const)
       await rejects(cluster.restored(target), { code: 'INVALID_ARGUMENT', message });
