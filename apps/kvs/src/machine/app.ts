@@ -18,10 +18,12 @@ import {
   InvalidArgumentError,
   type RaftApp,
   RaftError,
+  requireClusterVersion,
   type RestoreCommand,
   type SnapshotSource,
   type StoredSnapshot,
   UnknownEntryError,
+  type ValidationInfo,
 } from '@lolraft/raft-core';
 import { errorMessage, warnOfUnknownOptions, encodeError } from '@lolraft/raft-core/internal';
 import { defaultQuotaBytes, heapWarning, Quota } from './quota.js';
@@ -48,6 +50,7 @@ import {
   readQuery,
 } from './users/requests.js';
 import { openEnvelope } from './users/envelope.js';
+import { ETCD_HASH_SINCE } from './users/user-change.js';
 import { comparedState } from './values/compared-state.js';
 import { ResponseLostError } from './values/salvage.js';
 import { type FolderOptions, SegmentFolder } from './values/segment-folder.js';
@@ -374,10 +377,12 @@ export class KvsApp implements RaftApp {
   }
 
   /** @throws {RaftError} if this node cannot decode the command, or if the state machine would reject it anyway. */
-  validate(payload: Uint8Array): void {
+  validate(payload: Uint8Array, info?: ValidationInfo): void {
     const decoded = readCommand(payload);
     const { request: command } = decoded;
     checkHasUser(this.#store, decoded);
+    if (decoded.change?.type === 'addEtcdHash')
+      requireClusterVersion(ETCD_HASH_SINCE, info?.clusterVersion ?? 0, 'adding a password hash for etcd');
     if (command === undefined) return;
     if (command.type === 'leaseCheckpoint' && !this.isOwn(payload))
       throw new InvalidArgumentError('only the leader writes checkpoints of leases');

@@ -1,3 +1,4 @@
+import { randomBytes, scryptSync } from 'node:crypto';
 import type { Command, Query } from '@lolraft/kvs-client';
 import { decodeResponse, encodeCommand, encodeQuery, type Response } from '@lolraft/kvs-client/internal';
 import type { KvsApp } from '../../src/machine/app.js';
@@ -7,6 +8,13 @@ import type { Permission } from '../../src/machine/users/permissions.js';
 import type { UserChange, UserRefusal } from '../../src/machine/users/user-change.js';
 
 export const SECRET = 'a secret that nobody guesses, of a test';
+
+/** A password's hash as 0.4.0 stores it, at a lower cost. */
+export function scryptOnly(password: string): string {
+  const salt = randomBytes(16);
+  const hash = scryptSync(password, salt, 32, { N: 2 });
+  return ['scrypt', 2, 8, 1, salt.toString('base64'), hash.toString('base64')].join('$');
+}
 
 export const addUser = (user: string, password = 'hash'): UserChange => ({ type: 'addUser', user, password });
 export const addRole = (role: string): UserChange => ({ type: 'addRole', role });

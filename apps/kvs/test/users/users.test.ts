@@ -6,6 +6,7 @@ import { KvsApp } from '../../src/machine/app.js';
 import { boundsOf, keyBytes } from '../../src/machine/tree/keys.js';
 import { encodeEnvelope } from '../../src/machine/users/envelope.js';
 import { KeySet, type Permission } from '../../src/machine/users/permissions.js';
+import { proofOf } from '../../src/machine/users/requests.js';
 import type { UserChange } from '../../src/machine/users/user-change.js';
 import { Users } from '../../src/machine/users/users.js';
 import { bytes, compact, del, listing, put, range, txn, when } from '../support/requests.js';
@@ -110,6 +111,14 @@ describe('the state machine, while users are enabled', () => {
     for (const change of [...USER_SETUP, ENABLE]) expect(log.change(change)).to.equal(undefined);
     return log;
   };
+
+  it('accepts a hash for etcd only at a cluster version without members that would stop at it', () => {
+    const { app } = start();
+    const change = { type: 'addEtcdHash', user: 'alice', hash: 'hash', forEtcd: '$2a' } as const;
+    const payload = encodeEnvelope({ voucher: proofOf(app.store.users, 'root'), change });
+    expect(() => app.validate(payload, { clusterVersion: 10 })).to.throw('needs cluster version 11');
+    expect(() => app.validate(payload, { clusterVersion: 11 })).to.not.throw();
+  });
 
   it('applies only permitted commands, and checks every part of a transaction', () => {
     const log = start();

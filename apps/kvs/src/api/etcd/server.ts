@@ -121,7 +121,8 @@ export class EtcdServer implements AsyncDisposable {
     });
     const isStoreFull = (): boolean => isFull(quotaUse());
     const ignoresCertificateNames = nodeSecurity.port !== undefined && !clientCertAuth;
-    const callers = new Authenticator({ group, state, security, ignoresCertificateNames, lessor });
+    const warn = (text: string): void => security.warn(text);
+    const callers = new Authenticator({ group, state, security, ignoresCertificateNames, lessor, warn });
     const relay = new LeaseRelay(group, nodeSecurity);
     const service = new EtcdService({
       group,

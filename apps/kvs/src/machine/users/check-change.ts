@@ -37,6 +37,7 @@ const FIELDS: Readonly<Record<UserChange['type'], Readonly<Record<string, Check>
   addUser: { ...OF_USER, password: isPassword },
   deleteUser: OF_USER,
   changePassword: { ...OF_USER, password: isPassword },
+  addEtcdHash: { ...OF_USER, hash: isText, forEtcd: isText },
   grantRole: { ...OF_USER, ...OF_ROLE },
   revokeRole: { ...OF_USER, ...OF_ROLE },
   addRole: OF_ROLE,

@@ -20,6 +20,11 @@ export function hashForEtcd(hash: string): string {
   return isBcrypt(rest) ? rest : '';
 }
 
+/** Whether kvs can check a password against this hash, and etcd cannot. */
+export function lacksEtcdHash(hash: string | null): boolean {
+  return hash !== null && SCRYPT_FIELDS.test(hash) && hashForEtcd(hash) === '';
+}
+
 /**
  * Hashes passwords off the event loop. A hash is `scrypt$N$r$p$SALT$HASH`, followed by a bcrypt hash of the same
  * password. Only an export to etcd reads the latter, and earlier releases ignore it.
@@ -38,8 +43,13 @@ export class Passwords {
   async hash(password: string): Promise<string> {
     const salt = randomBytes(SALT_BYTES);
     const hash = await this.#derive(password, salt, HASH_BYTES, COST);
-    const forEtcd = await this.#limited(() => hashBcrypt(password));
+    const forEtcd = await this.etcdHash(password);
     return ['scrypt', COST.N, COST.r, COST.p, salt.toString('base64'), hash.toString('base64')].join('$') + forEtcd;
+  }
+
+  /** The bcrypt part of a hash. @throws {OverloadedError} if too many hashes are queued. */
+  etcdHash(password: string): Promise<string> {
+    return this.#limited(() => hashBcrypt(password));
   }
 
   /**

@@ -16,7 +16,7 @@ interface TokenInfo {
 
 /**
  * Login tokens. A token is signed with the secret of the replicated state. So every node accepts it, even one that was
- * down when it was issued, and a login writes nothing to the log. It becomes invalid if the user's password changes,
+ * down when it was issued, and no token is written to the log. It becomes invalid if the user's password changes,
  * the user is deleted, or users are disabled. It has no permissions: the current ones apply.
  *
  * As in etcd, each node tracks the idle time of a token separately. On first use, that time counts from the issuing

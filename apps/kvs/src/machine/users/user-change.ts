@@ -8,10 +8,18 @@ export type UserChange =
   | { readonly type: 'addUser'; readonly user: string; readonly password: Password }
   | { readonly type: 'deleteUser'; readonly user: string }
   | { readonly type: 'changePassword'; readonly user: string; readonly password: Password }
+  /**
+   * Appends the part for etcd to a user's hash, if that is still `hash`. The password is the same, so no revision
+   * changes, and tokens stay valid.
+   */
+  | { readonly type: 'addEtcdHash'; readonly user: string; readonly hash: string; readonly forEtcd: string }
   | { readonly type: 'grantRole' | 'revokeRole'; readonly user: string; readonly role: string }
   | { readonly type: 'addRole' | 'deleteRole'; readonly role: string }
   | { readonly type: 'grantPermission'; readonly role: string; readonly permission: Permission }
   | { readonly type: 'revokePermission'; readonly role: string; readonly range: Pick<Permission, 'key' | 'rangeEnd'> };
+
+/** The first cluster version with `addEtcdHash`. */
+export const ETCD_HASH_SINCE = 11;
 
 /** A password hash (see `passwords.ts`). An empty one matches no password; null marks a user without a password. */
 export type Password = string | null;

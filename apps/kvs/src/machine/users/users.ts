@@ -81,7 +81,7 @@ export class Users {
     return new Users({ revision, secret, roles: this.#roles.clone(), users: this.#users.clone() });
   }
 
-  /** Each change raises it by one; 1: nothing was ever changed. */
+  /** Each change that clients can see raises it by one; 1: nothing was ever changed. */
   get revision(): number {
     return this.#revision;
   }
@@ -173,6 +173,12 @@ export class Users {
         if (user === undefined) return 'userNotFound';
         const password = user.password === null ? null : change.password;
         return this.#setUser(change.user, { ...user, password, since: this.#revision + 1 });
+      }
+      case 'addEtcdHash': {
+        const user = this.#users.get(change.user);
+        if (user?.password === change.hash)
+          this.#users.set(change.user, { ...user, password: change.hash + change.forEtcd });
+        return undefined;
       }
       case 'grantRole':
         return this.#grantRole(change.user, change.role);

@@ -24,6 +24,7 @@ function callersWith(require: TlsOptions['require']): Authenticator {
     state: () => store,
     security: { tls, hasPolicy: () => false, authorize: () => undefined },
     lessor: () => () => Promise.reject(new Error('unexpected call')),
+    warn: (text) => expect.fail(text),
   });
 }
 

@@ -1,11 +1,16 @@
-import { makeDataFolder } from '@lolraft/tool-process-kit';
+import { makeDataFolder, until } from '@lolraft/tool-process-kit';
+import { RaftClient } from '@lolraft/raft-client';
+import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { after, before, describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { encodeEnvelope } from '../../../src/machine/users/envelope.js';
+import { addUser, ENABLE, grant, scryptOnly } from '../../users/support.js';
 import { BoltReader, withoutChecksum } from './bolt-reader.js';
 import {
   etcdctl,
+  leaderOf,
   minorVersionOf,
   skipWithout,
   type CtlResult,
@@ -126,6 +131,59 @@ describe("etcd's snapshots", () => {
     await pair.kill(pair.nodes[1]?.id ?? '');
     const { code, error } = await etcdctl(pair.endpoints.slice(0, 1), ['snapshot', 'save', fileOf('stale')]);
     expect([code === 0, error.includes('--stale')], error).to.deep.equal([false, true]);
+  });
+
+  it('have the passwords from 0.4.0 of users that have logged in, and lock the others out', async function () {
+    skipWithout(this, snapshotTool());
+    await using old = await serveKvs(3);
+    const follower = ((await leaderOf(old)) + 1) % 3;
+    const endpoints = old.endpoints.slice(follower, follower + 1);
+    const users = ['root', 'active', 'changed', 'idle'].map((name) => addUser(name, scryptOnly(`${name}pw`)));
+    await using client = new RaftClient({
+      transport: new WsClientTransport(),
+      endpoints: old.addresses,
+      timeout: 60_000,
+    });
+    await client.raiseClusterVersion(11);
+    for (const change of [...users, grant('root', 'root'), ENABLE]) await client.write(encodeEnvelope({ change }));
+    const logIn = async (at: readonly string[], name: string, password: string): Promise<boolean> => {
+      const body = JSON.stringify({ name, password });
+      const response = await fetch(`http://${at[0] ?? ''}/v3/auth/authenticate`, { method: 'POST', body });
+      return 'token' in ((await response.json()) as object);
+    };
+    const saved = async (name: string): Promise<void> =>
+      void expect(await etcdctl(endpoints, [...ROOT, 'snapshot', 'save', fileOf(name)])).to.include({ code: 0 });
+    const named = (names: string): Promise<unknown> =>
+      until(
+        () => old.log(`n${follower}`).replaceAll('\\', '').includes(`the passwords of ${names}. `),
+        `the log names ${names}`,
+      );
+
+    await saved('first');
+    await named('"active", "changed", "idle"');
+    await using first = await restored('first', ...ROOT);
+    expect(await logIn(first.endpoints, 'active', 'activepw')).to.equal(false);
+
+    expect(await logIn(endpoints, 'active', 'activepw')).to.equal(true);
+    const passwd = [...ROOT, 'user', 'passwd', 'changed', '--interactive=false'];
+    const [, changed] = await Promise.all([
+      logIn(endpoints, 'changed', 'changedpw'),
+      etcdctl(endpoints, passwd, 'new\n'),
+    ]);
+    expect(changed).to.include({ code: 0 });
+    await saved('second');
+    await named('"idle"');
+    await using second = await restored('second', ...ROOT);
+    for (const [name, password, inKvs, inEtcd] of [
+      ['active', 'activepw', true, true],
+      ['changed', 'new', true, true],
+      ['changed', 'changedpw', false, false],
+      ['idle', 'idlepw', true, false],
+      ['idle', '', false, false],
+    ] as const) {
+      const results = [await logIn(endpoints, name, password), await logIn(second.endpoints, name, password)];
+      expect(results, `${name}:${password}`).to.deep.equal([inKvs, inEtcd]);
+    }
   });
 
   describe('once users are enabled', () => {

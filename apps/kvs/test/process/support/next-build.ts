@@ -42,16 +42,10 @@ const PATCHES: readonly Patch[] = [
   {
     folder: '/kvs/',
     file: '/machine/app.js',
-    from: 'export class KvsApp {',
-    to: "import { requireClusterVersion } from '@lolraft/raft-core'; export class KvsApp {",
-  },
-  {
-    folder: '/kvs/',
-    file: '/machine/app.js',
-    from: 'validate(payload) {',
-    to: `validate(payload, { clusterVersion }) {
+    from: 'validate(payload, info) {',
+    to: `validate(payload, info) {
       if (readCommand(payload).request?.type === 'guarded')
-        requireClusterVersion(${NEXT_VERSION}, clusterVersion, 'a guarded change');`,
+        requireClusterVersion(${NEXT_VERSION}, info.clusterVersion, 'a guarded change');`,
   },
 ];
 

@@ -268,4 +268,11 @@ export const ETCD: readonly Mutant[] = [
     'nodeSecurity.port !== undefined && !clientCertAuth',
     'nodeSecurity.port === undefined && clientCertAuth',
   ),
+  kvs(
+    'a-hash-for-etcd-brings-an-old-password-back',
+    CLOSED,
+    'machine/users/users',
+    'user?.password === change.hash',
+    'user !== undefined',
+  ),
 ];

@@ -23,6 +23,7 @@ import { Tokens } from '../../../machine/users/tokens.js';
 import type { UserChange } from '../../../machine/users/user-change.js';
 import { NODE, type Users } from '../../../machine/users/users.js';
 import { CertifiedUser, type Credential, tokenOf } from './credential.js';
+import { EtcdHashes } from './etcd-hashes.js';
 import { EtcdError, etcdError } from '../errors.js';
 import { STATS_QUERY } from '../../../machine/state/stats-query.js';
 
@@ -38,6 +39,7 @@ export interface AuthenticatorDeps {
   /** Whether a client's certificate only admits it to the port, and does not identify it. Default: false. */
   readonly ignoresCertificateNames?: boolean;
   readonly lessor: (credential?: string) => Lessor;
+  readonly warn: (text: string) => void;
 }
 
 /**
@@ -54,6 +56,7 @@ export class Authenticator {
   /** A cache for the certificates of open connections. */
   readonly #certified = new WeakMap<PeerCertificate, CertifiedUser>();
   readonly passwords = new Passwords();
+  readonly etcdHashes: EtcdHashes;
   /** Shared by all callers without credentials, since creating it takes as long as a short call. */
   readonly #anonymous: LocalStore;
 
@@ -62,6 +65,16 @@ export class Authenticator {
     this.#group = deps.group;
     this.#anonymous = new LocalStore(DEFAULT_GROUP, withBackpressure(this.#group), deps.lessor());
     this.#tokens = new Tokens(() => deps.state().users);
+    this.etcdHashes = new EtcdHashes({
+      passwords: this.passwords,
+      clusterVersion: () => deps.group.status().clusterVersion,
+      write: (change) =>
+        this.#sendAs(
+          () => NODE,
+          (voucher) => this.#group.write(encodeEnvelope({ voucher, change }), { timeout: CHANGE_MS }),
+        ),
+      warn: deps.warn,
+    });
   }
 
   get users(): Users {
@@ -154,9 +167,15 @@ export class Authenticator {
     if (!this.users.areEnabled) return undefined;
     const user = this.users.users.get(name);
     if (user?.password === null) throw etcdError('noPasswordUser');
-    const matches = await this.passwords.verify(password, user?.password ?? '');
+    const hash = user?.password ?? '';
+    const matches = await this.passwords.verify(password, hash);
     // The password may have changed during the check.
-    if (matches && this.users.users.get(name)?.since === user?.since) return this.#tokens.issue(name);
+    if (matches && this.users.users.get(name)?.since === user?.since) {
+      // A token that was issued after the wait could belong to a new password.
+      const token = this.#tokens.issue(name);
+      await this.etcdHashes.addAtLogin(name, hash, password);
+      return token;
+    }
     if (this.#administratorOf(password) === `token ${name}`) return password;
     throw etcdError('authenticationFailed');
   }
@@ -175,11 +194,12 @@ export class Authenticator {
       return lessor === this.#deps.lessor ? this.#anonymous : new LocalStore(DEFAULT_GROUP, group, lessor());
     const token = tokenOf(credential);
     if (!this.users.areEnabled) return new LocalStore(DEFAULT_GROUP, group, lessor(token), undefined, token);
+    const user = (): string => this.userOf(credential);
     const asUser: KvsGroup = {
       write: (payload, options) =>
-        this.#sendAsUser(credential, (voucher) => group.write(encodeEnvelope({ voucher }, payload), options)),
+        this.#sendAs(user, (voucher) => group.write(encodeEnvelope({ voucher }, payload), options)),
       read: (payload, options) =>
-        this.#sendAsUser(credential, (voucher) => group.read(encodeEnvelope({ voucher }, payload), options)),
+        this.#sendAs(user, (voucher) => group.read(encodeEnvelope({ voucher }, payload), options)),
     };
     return new LocalStore(DEFAULT_GROUP, asUser, this.#lessorFor(credential, lessor()));
   }
@@ -195,7 +215,10 @@ export class Authenticator {
     const write = (payload: Uint8Array, caller?: string): Promise<WriteResult> =>
       this.#group.write(payload, { credential: caller, timeout: CHANGE_MS });
     const { value } = this.users.areEnabled
-      ? await this.#sendAsUser(credential, (voucher) => write(encodeEnvelope({ voucher, change })))
+      ? await this.#sendAs(
+          () => this.userOf(credential),
+          (voucher) => write(encodeEnvelope({ voucher, change })),
+        )
       : await write(encodeEnvelope({ change }), tokenOf(credential));
     const { revision, refused } = decodeUserResponse(value) ?? unexpectedResponse();
     if (refused !== undefined) throw etcdError(refused);
@@ -203,12 +226,12 @@ export class Authenticator {
   }
 
   /** Sends a request on behalf of a user. Retries if users or roles changed while it was in flight. */
-  async #sendAsUser<T extends { readonly value: Uint8Array }>(
-    credential: Credential | undefined,
+  async #sendAs<T extends { readonly value: Uint8Array }>(
+    user: () => string,
     send: (voucher: UserProof) => Promise<T>,
   ): Promise<T> {
     for (let tries = 1; ; tries++) {
-      const result = await send(proofOf(this.users, this.userOf(credential))).catch(rethrowLeaderError);
+      const result = await send(proofOf(this.users, user())).catch(rethrowLeaderError);
       const refused = decodeUserResponse(result.value)?.refused;
       if (refused === undefined) return result;
       if (refused !== 'oldRevision' || tries === MAX_TRIES) throw etcdError(refused);

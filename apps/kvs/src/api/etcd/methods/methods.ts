@@ -137,10 +137,12 @@ export function streamsOf({
         new ServerStream(sink, async (_, writer) => {
           await retryWithoutLeader(call, async () => call.requireRole('admin'));
           checkNotInRepair(group);
+          await callers.etcdHashes.settled();
           // Catch up, so that the backup has all acknowledged writes.
           await retryWithoutLeader(call, () => callers.catchUp()).catch(refuseStaleSnapshot);
           // Catching up may have enabled or changed users.
           call.requireRole('admin');
+          callers.etcdHashes.warnOfMissing(callers.users);
           await streamSnapshot(state, STORAGE_VERSION, {
             gone: writer.gone,
             send: (response) => {
