@@ -229,6 +229,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'apps/raftctl', only: /^offline\b/ },
   ],
   'apps/kvs': [
+    { project: 'apps/kvs', only: /^etcd\/auth\/etcd-hashes\b/, sources: /\/users\/users\./ },
     { project: 'apps/kvs', only: /^watch\/after-restore\b/, sources: /\/logged-advance\./ },
     {
       project: 'apps/kvs',
