@@ -52,6 +52,13 @@ export {
 } from './model/service.js';
 export { Forwarder } from './node/calls/forwarder.js';
 export { failedChecks } from './node/calls/host-problems.js';
+export {
+  encodeTimeCommand,
+  readTimeCommand,
+  skipAfterRestore,
+  type TokenSkip,
+  tokenTime,
+} from './model/after-restore.js';
 export { eraOf, positionAt } from './model/era.js';
 export { EARLIEST_DATE, termsByDate, trustedDate } from './model/trusted-date.js';
 export { MAX_CLOCK_SKEW } from './model/removals.js';

@@ -11,39 +11,39 @@
 //    and if the leader lacks its state. A restore raises the state to `LONG_REVISIONS` if the archive has one.
 // 5. Shards always get long numbers. A group may take over the keys of a lost one, whose revisions it cannot know.
 import { CLUSTER_VERSION, type RestoreCommand } from '@lolraft/raft-core';
-import { EARLIEST_DATE, invariant, trustedDate } from '@lolraft/raft-core/internal';
+import {
+  EARLIEST_DATE,
+  encodeTimeCommand,
+  invariant,
+  readTimeCommand,
+  tokenTime,
+  trustedDate,
+} from '@lolraft/raft-core/internal';
 
 /** The first byte of the command. No message of Protocol Buffers and no envelope begins with it. */
 const MARK = 1;
-const COMMAND_BYTES = 9;
 
 /** The first revision with 15 digits. */
 export const LONG_REVISIONS = 1e14;
 /** The short number at `EARLIEST_DATE`. It is above the revisions of an imported etcd, which may be years older. */
 const FIRST_SHORT = 4e12;
 const SHORT_PER_MS = 35;
-const LONG_PER_MS = 1_000;
 /** At 35,000 writes a second, it lasts for about a year. */
 const GAP = 2 ** 40;
 
 /**
- * The command that begins the log of a restored or recovered store: the mark, and the number as 64 bits, little endian.
- * Clients cannot write it.
+ * The command that begins the log of a restored or recovered store. Clients cannot write it.
  * @param now in milliseconds since 1970.
  */
 export function newRevisionsCommand(now: number, length: 'short' | 'long'): RestoreCommand {
-  const time = trustedDate(now);
-  const number = length === 'long' ? time * LONG_PER_MS : FIRST_SHORT + (time - EARLIEST_DATE) * SHORT_PER_MS;
+  const number = length === 'long' ? tokenTime(now) : FIRST_SHORT + (trustedDate(now) - EARLIEST_DATE) * SHORT_PER_MS;
   invariant(number >= LONG_REVISIONS === (length === 'long'), 'a number of new revisions has the wrong length');
-  const payload = Buffer.alloc(COMMAND_BYTES, MARK);
-  payload.writeBigUInt64LE(BigInt(number), 1);
-  return { payload, clusterVersion: CLUSTER_VERSION };
+  return { payload: encodeTimeCommand(MARK, number), clusterVersion: CLUSTER_VERSION };
 }
 
 /** The number of such a command; undefined for every other command. */
 export function readNewRevisions(payload: Uint8Array): number | undefined {
-  if (payload[0] !== MARK || payload.length !== COMMAND_BYTES) return undefined;
-  return Number(new DataView(payload.buffer, payload.byteOffset).getBigUint64(1, true));
+  return readTimeCommand(MARK, payload);
 }
 
 /** The revision at which the store resumes. By rule 2, it must never change. @param time the command's number. */

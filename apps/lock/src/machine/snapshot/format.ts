@@ -1,3 +1,4 @@
+import type { TokenSkip } from '@lolraft/raft-core/internal';
 import { PIECE_BYTES } from '@lolraft/app/parts/internal';
 import { unknownVariant } from '../codec/envelope.js';
 import { result } from '../codec/result-codec.js';
@@ -5,7 +6,7 @@ import { hex128, list, number, optional, struct, text, union } from '../codec/sh
 import { kind, quotas, request, want } from '../codec/shapes.js';
 import type { SessionId } from '../model/ids.js';
 import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
-import type { Claim, TokenState } from '../state/records.js';
+import type { Claim } from '../state/records.js';
 
 /**
  * The snapshot format. It consists of these items, as `itemPieces` of app/parts writes them:
@@ -57,7 +58,7 @@ export const head = struct<Head>({
 
 export const clockItem = struct({ clock: number(), checkpoints: number() });
 
-export const tokensItem = struct<TokenState>({ skip: number(), last: number() });
+export const tokensItem = struct<TokenSkip>({ skip: number(), last: number() });
 
 export const checkpointItem = struct({ id: hex128<SessionId>(), deadline: number() });
 

@@ -96,11 +96,3 @@ export function weightOf(want: Want): number {
 export function sizeOfObject(want: Want): number {
   return want.kind === 'semaphore' ? want.permits : want.kind === 'barrier' ? want.parties : 1;
 }
-
-/** See `recovery.ts`. */
-export interface TokenState {
-  /** What is added to the position of a command to get its token. */
-  readonly skip: number;
-  /** The token of the last command, whether or not that granted anything. */
-  readonly last: number;
-}

@@ -2,15 +2,8 @@ import { newTree, rank, type Tree } from '@lolraft/app/parts';
 import { invariant } from '@lolraft/raft-core/internal';
 import type { RequestId, SessionId } from '../model/ids.js';
 import { compareCompositeKeys, compareStrings, LAST, type CompositeKey, objectKey } from './keys.js';
-import {
-  type Claim,
-  type LockObject,
-  type Namespace,
-  type Session,
-  type Stake,
-  weightOf,
-  type TokenState,
-} from './records.js';
+import type { TokenSkip } from '@lolraft/raft-core/internal';
+import { type Claim, type LockObject, type Namespace, type Session, type Stake, weightOf } from './records.js';
 
 /** The trees of a state: primary records, then indexes derived from them. */
 export interface Trees {
@@ -59,7 +52,7 @@ export class Store {
   /** Whether tokens are above log indexes, as they are after a forced recovery. */
   isRecovered = false;
   /** Undefined until a restore or recovery has taken the tokens from the clock. */
-  tokens: TokenState | undefined;
+  tokens: TokenSkip | undefined;
   #clock: number;
 
   private constructor(trees: Trees, clock: number) {
