@@ -1,12 +1,11 @@
 import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync } from 'node:fs';
+import { cpSync } from 'node:fs';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { LockClient } from '@lolraft/lock-client';
-import { listBackups } from '@lolraft/node/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { termAfterRecovery, termsByDate } from '@lolraft/raft-core/internal';
-import { FsArchive } from '@lolraft/snapshot-fs';
 import { freePorts, isListening, LocalCluster, ProcessCluster, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
@@ -41,8 +40,13 @@ describe('fencing tokens after data was lost', function () {
     nodes.adopt(await start({ ...nodes.options(id), folder: nodes.path(folder), app, ...options }));
 
   /** Runs the lock service on a directory, and returns the tokens of three grants. */
-  async function grants(name: string, flags: string[] = [], last?: () => Promise<unknown>): Promise<number[]> {
-    const args = [programOf('lock'), 'serve', '--id', 'n1', '--members', `n1=${n1}`, '--data-dir', nodes.path(name)];
+  async function grants(
+    name: string,
+    flags: string[] = [],
+    last?: () => Promise<unknown>,
+    program = programOf('lock'),
+  ): Promise<number[]> {
+    const args = [program, 'serve', '--id', 'n1', '--members', `n1=${n1}`, '--data-dir', nodes.path(name)];
     const server = await ServerProcess.start(name, process.execPath, [...args, ...flags], nodes.path(`${name}.log`));
     try {
       await using client = new LockClient({ transport: new WsClientTransport(), endpoints: [n1], timeout: 60_000 });
@@ -147,19 +151,17 @@ describe('fencing tokens after data was lost', function () {
     expect(sole.raft.status().snapshotIndex).to.be.above(highest);
   });
 
-  it('of lead stay above a recovery that the archive shows, if an older backup is restored', async () => {
-    await (await startIn('old')).commands.add(5);
-    await save('raftctl');
-    await nodes.stop('n1');
-    await recover('old', 'recovered');
-    const backup = { to: nodes.path('archive') };
-    mkdirSync(backup.to);
-    const recovered = await startIn('recovered', { backup });
-    await until(async () => (await listBackups(new FsArchive(backup.to))).length > 0, 'a backup');
-    const { term } = recovered.raft.status();
-    await recovered.close();
-    const restored = await startIn('restored', { backup, restore: nodes.path('backup') });
-    expect(await restored.commands.add(0)).to.equal(5);
-    expect(restored.raft.status().term).to.be.above(term);
+  // Only a released build shows that the step is needed, because this one takes the clock in any case.
+  it('of lock rise with --restore-index, as the runbook of a rollback demands', async () => {
+    const kvs = process.env['LOL_RELEASED_KVS'];
+    const old = kvs === undefined ? programOf('lock') : path.resolve(kvs, '../../../lock/bin/lock.cjs');
+    const restore = ['--restore', nodes.path('backup')];
+    const tokens = await grants('old', [], () => save('lock'), old);
+    tokens.push(...(await grants('upgraded', restore)));
+    const index = Date.now() * 1_000;
+    const last = await grants('rolled-back', [...restore, '--restore-index', String(index)], undefined, old);
+    expect(last[0])
+      .to.be.above(index)
+      .and.above(Math.max(...tokens));
   });
 });

@@ -104,6 +104,7 @@ const GRPC: readonly Stage[] = [
 /** The tests to run for the mutants of each project, cheapest effective ones first. */
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-core': [
+    { project: 'apps/lock', only: /^machine\/tokens\b/, sources: /\/after-restore/ },
     { project: 'packages/raft-core', only: /^node\/init-archives\b/, sources: /\/bootstrap\/init/ },
     { project: 'tools/integration', only: /^erasure\.system/, sources: /\/erasure/ },
     { project: 'packages/app', only: /^changes\b/, sources: /\/evaluation/ },
@@ -159,6 +160,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-grpc': [{ ...RELOAD, sources: /\/listener\.ts$/ }, ...GRPC],
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
+    { project: 'packages/app', only: /^lead-tokens\b/, sources: /\/(lead-tokens|machine\/snapshot)/ },
     OPERATOR_SQL,
     { project: 'packages/lolraft', only: /^declared\/private-inputs\b/, sources: /\/working-state/ },
     { project: 'packages/sharding', only: /^declared\/group\b/, sources: /\/shard-replica/ },

@@ -39,7 +39,7 @@ class History {
     const read = () => (isRestore ? restoredState(Readable.from(copy.state)) : Readable.from(copy.state));
     await history.#app.install({ index, term: copy.term, time: 0, read });
     history.#index = index;
-    history.#term = isRestore ? change.term(copy.term) : termAfterRecovery(copy.term, now);
+    history.#term = isRestore ? copy.term : termAfterRecovery(copy.term, now);
     history.#apply(1, recoveryCommand(now).payload);
     return history;
   }

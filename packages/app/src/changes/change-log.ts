@@ -3,6 +3,7 @@ import { encodeError } from '@lolraft/raft-core/internal';
 import { versionPending } from '../errors.js';
 import { beginEntry, type Commands, dateAfter, evaluate, responseWithoutResult } from '../machine/evaluate.js';
 import { keyClockAfter } from '../machine/key-clock.js';
+import { withTokenSkip } from '../machine/lead-tokens.js';
 import {
   decodeMessage,
   type Entry,
@@ -110,6 +111,7 @@ export class ChangeLog {
     storeTasks(machine.tasks, changes.tasks);
     // A spread of the previous copy takes a twentieth of a follower's time.
     machine.meta = Object.assign({}, meta, { now, sequence, base, keyClock: keyClockAfter(meta, entry) });
+    if (entry.type === 'skipTokens') machine.meta = withTokenSkip(machine.meta, entry);
     const appError = error && new AppError(error[0], error[1], { data: error[2] });
     if (name !== undefined && changes.hasNotRun !== true)
       machine.onCommand?.(entry.type === 'fire' ? 'timer' : 'command', name, info, appError);

@@ -71,7 +71,7 @@ export interface CronOptions extends RetryOptions {
 }
 
 export interface Lead {
-  /** The leader's term: a fencing token, which is higher for each later leader. */
+  /** A fencing token: higher for each later leader, also after a restore or recovery. It has up to 53 bits. */
   readonly token: number;
   /** Fires when this node stops leading. Another node may already lead by then, so pass `token` to other systems. */
   readonly signal: AbortSignal;

@@ -1,6 +1,8 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const core = mutantsOf('packages/raft-core/src/consensus');
+const model = mutantsOf('packages/raft-core/src/model');
+const app = mutantsOf('packages/app/src');
 const lock = mutantsOf('apps/lock/src/machine');
 
 const TOKENS = 'tokens rise after a restore or recovery';
@@ -77,23 +79,12 @@ export const RECOVERY: readonly Mutant[] = [
     'positionAt(index, term), payload',
     'index, payload',
   ),
-  lock('lock-tokens-ignore-the-clock', TOKENS, 'state/recovery', 'Math.max(time - position, 0)', '0'),
-  lock('lock-tokens-run-ahead-of-the-clock', TOKENS, 'state/recovery', 'Math.max(time - position, 0)', 'time'),
-  lock(
-    'lock-tokens-fall-below-their-position',
-    TOKENS,
-    'state/recovery',
-    'Math.max(time - position, 0)',
-    'time - position',
-  ),
-  lock('lock-tokens-follow-a-clock-that-is-behind', TOKENS, 'state/recovery', '(store.tokens?.last ?? 0)', '0'),
-  lock(
-    'lock-tokens-trust-any-date',
-    TOKENS,
-    'state/recovery',
-    'trustedDate(now) *',
-    'Math.max(trustedDate(now), now) *',
-  ),
+  model('tokens-ignore-the-clock', TOKENS, 'after-restore', 'Math.max(time - position, 0)', '0'),
+  model('tokens-run-ahead-of-the-clock', TOKENS, 'after-restore', 'Math.max(time - position, 0)', 'time'),
+  model('tokens-fall-below-their-position', TOKENS, 'after-restore', 'Math.max(time - position, 0)', 'time - position'),
+  model('tokens-follow-a-clock-that-is-behind', TOKENS, 'after-restore', 'time > before.last', 'time > 0'),
+  model('tokens-trust-any-date', TOKENS, 'after-restore', 'trustedDate(now) *', 'Math.max(trustedDate(now), now) *'),
+  app('a-snapshot-forgets-the-skip-of-lead', TOKENS, 'machine/snapshot', 'tokens: meta.tokens', 'tokens: undefined'),
   lock('a-restore-forgets-the-last-lock-token', TOKENS, 'snapshot/restored-state', '= backedUp.tokens', '= undefined'),
   lock(
     'a-snapshot-forgets-the-skip-of-lock-tokens',
