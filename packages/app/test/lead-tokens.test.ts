@@ -2,6 +2,7 @@ import { expect } from 'chai';
 import { asReleased } from '../src/define-app.js';
 import { defineApp } from '../src/index.js';
 import { tokenOfTerm } from '../src/machine/lead-tokens.js';
+import { AppCluster } from './support/cluster.js';
 import { START, TestLog } from './support/log.js';
 
 const counter = () =>
@@ -22,6 +23,22 @@ for (const [kind, app] of Object.entries({ changes: counter(), calls: asReleased
         expect(tokenOf(each, RESTORED + 3)).to.equal(START * 1_000 + 3);
         expect(tokenOf(each, 2 * RESTORED), 'the next restore').to.equal(undefined);
       }
+    });
+
+    it('gets its skip from the first leader of a restored cluster, for all members', async () => {
+      await using old = await new AppCluster(app, 1).start();
+      await old.client.commands.add();
+      const tokens: number[] = [];
+      await using cluster = new AppCluster(app, 3, (node) => node.lead(({ token }) => tokens.push(token)));
+      cluster.restore = await old.save();
+      await cluster.start();
+      await cluster.until(() => tokens.length === 1, 'the first token');
+      const first = await cluster.leader();
+      const skip = tokens[0]! - first.group.status().term;
+      expect(tokens[0]).to.be.within(START * 1_000, cluster.date * 1_000);
+      await cluster.shutDown(first.id);
+      await cluster.until(() => tokens.length === 2, 'the second token');
+      expect(tokens[1]).to.equal((await cluster.leader()).group.status().term + skip);
     });
 
     it('rises by the gap of the terms if the clock is behind', () => {
