@@ -2,8 +2,8 @@
 //
 // 1. Old data shares only the clock with a later cluster that it has missed. So a leader logs its time, and the numbers
 //    continue there. That one member chooses for all: no replica reads its own clock.
-// 2. A token is a position in the log, such as an index or a term, plus the skip of the state. Without a skip, it is the
-//    position itself. The time counts in microseconds, and no position advances a million times a second.
+// 2. A token is a position in the log, such as an index or a term, plus the skip of the state. Without a skip, it is
+//    the position itself. The time counts in microseconds, and no position advances a million times a second.
 // 3. The fixed gaps of positions are not added to that time. They would put the tokens days ahead of the clock.
 // 4. If the time is not above the last token of the state, a clock is or was wrong. The skip then stays, so the gap
 //    of the positions covers the lost tokens. The skip is never negative.
