@@ -1,11 +1,13 @@
 import { execFile } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { LockClient } from '@lolraft/lock-client';
+import { listBackups } from '@lolraft/node/internal';
 import { RaftClient } from '@lolraft/raft-client';
 import { termAfterRecovery, termsByDate } from '@lolraft/raft-core/internal';
+import { FsArchive } from '@lolraft/snapshot-fs';
 import { freePorts, isListening, LocalCluster, ProcessCluster, ServerProcess, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
@@ -149,6 +151,22 @@ describe('fencing tokens after data was lost', function () {
     const sole = await startIn('sole', { restore, transport, clientTransport: new WsClientTransport() });
     expect(await sole.commands.add(0)).to.equal(5);
     expect(sole.raft.status().snapshotIndex).to.be.above(highest);
+  });
+
+  it('that are terms stay above a recovery that the archive shows, if an older backup is restored', async () => {
+    await (await startIn('old')).commands.add(5);
+    await save('raftctl');
+    await nodes.stop('n1');
+    await recover('old', 'recovered');
+    const backup = { to: nodes.path('archive') };
+    mkdirSync(backup.to);
+    const recovered = await startIn('recovered', { backup });
+    await until(async () => (await listBackups(new FsArchive(backup.to))).length > 0, 'a backup');
+    const { term } = recovered.raft.status();
+    await recovered.close();
+    const restored = await startIn('restored', { backup, restore: nodes.path('backup') });
+    expect(await restored.commands.add(0)).to.equal(5);
+    expect(restored.raft.status().term).to.be.above(term);
   });
 
   // Only a released build shows that the step is needed, because this one takes the clock in any case.

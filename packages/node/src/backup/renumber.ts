@@ -1,8 +1,16 @@
 // The gap of a restore depends only on its backup, so two restores of one cluster would begin at the same numbers.
 // On every path, a single member stores the backup. It can therefore use its archive and its clock to skip more.
 import { type Archive, changeSnapshot, RESTORE_GAP, type RestoreChange, type RestoreSource } from '@lolraft/raft-core';
-import { EARLIEST_DATE, raceAbort, trustedDate } from '@lolraft/raft-core/internal';
+import {
+  EARLIEST_DATE,
+  raceAbort,
+  readResourceHeader,
+  RESTORE_TERM_GAP,
+  termsByDate,
+  trustedDate,
+} from '@lolraft/raft-core/internal';
 import { listBackups, SHARDS } from '../archive/parts.js';
+import { isDamage } from '../archive/segment.js';
 import type { Log } from '../log/log.js';
 
 /** The average rate that an earlier restore may have had. The gap of indexes assumes the same. */
@@ -10,11 +18,23 @@ const INDEXES_PER_MS = 10;
 /** Milliseconds after which the archive counts as unreadable. */
 const TIMEOUT = 15_000;
 
+interface Highest {
+  readonly index: number;
+  readonly term: number;
+}
+
+const NOTHING: Highest = { index: 0, term: 0 };
+
 /**
  * @param archived the highest index of a backup in the archive.
  * @param now in milliseconds since 1970.
+ * @param archivedTerm the highest term of such a backup. It may be of a later era than the backup that is restored.
  */
-export function aboveEarlierRestores(archived: number, now: number): Required<Pick<RestoreChange, 'index'>> {
+export function aboveEarlierRestores(
+  archived: number,
+  now: number,
+  archivedTerm = 0,
+): Required<Pick<RestoreChange, 'index' | 'term'>> {
   const elapsed = trustedDate(now) - EARLIEST_DATE;
   return {
     index(withGap) {
@@ -22,6 +42,7 @@ export function aboveEarlierRestores(archived: number, now: number): Required<Pi
       // Rounding gives earlier and later backups of a cluster the same base.
       return Math.ceil(least / RESTORE_GAP) * RESTORE_GAP + elapsed * INDEXES_PER_MS;
     },
+    term: (term) => Math.max(term, archivedTerm && archivedTerm + RESTORE_TERM_GAP) + termsByDate(now),
   };
 }
 
@@ -32,20 +53,37 @@ export async function renumber(
   log: Log,
   signal: AbortSignal,
 ): Promise<RestoreSource> {
-  const change = aboveEarlierRestores(archive ? await highestArchived(archive, log, signal) : 0, Date.now());
+  const { index, term } = archive ? await highestArchived(archive, log, signal) : NOTHING;
+  const change = aboveEarlierRestores(index, Date.now(), term);
   return () => changeSnapshot(source(), change);
 }
 
 /** A file must be restorable while the archive is down. */
-async function highestArchived(archive: Archive, log: Log, signal: AbortSignal): Promise<number> {
+async function highestArchived(archive: Archive, log: Log, signal: AbortSignal): Promise<Highest> {
   const limited = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT)]);
+  const highest = { ...NOTHING };
   try {
     const listed = await raceAbort(listBackups(archive, undefined, limited), limited);
     const backups = listed.filter(({ version }) => version !== SHARDS);
-    return backups.reduce((top, { index }) => Math.max(top, index), 0);
+    highest.index = backups.reduce((top, { index }) => Math.max(top, index), 0);
+    // The newest comes first, and has the highest term of its history.
+    for (const [, history] of Map.groupBy(backups, (backup) => backup.history))
+      for (const { name } of history.slice(0, 1))
+        highest.term = Math.max(highest.term, await raceAbort(termOf(archive, name, log, limited), limited));
   } catch (err) {
     if (signal.aborted) throw err;
     log.warn({ err }, `${archive.location} cannot be read, so only the clock keeps indexes above an earlier restore`);
+  }
+  return highest;
+}
+
+/** A damaged backup must not hide the other histories. */
+async function termOf(archive: Archive, name: string, log: Log, signal: AbortSignal): Promise<number> {
+  try {
+    return (await readResourceHeader(archive.get(name, signal))).term;
+  } catch (err) {
+    if (!isDamage(err)) throw err;
+    log.warn({ err }, `${name} is damaged, so only the clock keeps terms above those of its history`);
     return 0;
   }
 }

@@ -11,7 +11,7 @@ export function trustedDate(now: number): number {
   return Math.min(Math.max(Math.floor(now), EARLIEST_DATE), LATEST_DATE);
 }
 
-/** The terms that a recovery skips beyond its fixed gap: one a second, so that a later attempt is higher. */
+/** The terms that a restore or recovery skips beyond its fixed gap: one a second, so that a later attempt is higher. */
 export function termsByDate(now: number): number {
   return Math.floor((trustedDate(now) - EARLIEST_DATE) / 1_000);
 }
