@@ -52,7 +52,7 @@ describe('a copy of one host of a store with shards', function () {
       .and.to.match(/^at 3: copy copy$/m);
   });
 
-  it('takes no write for itself if it is a plain copy of the only host', async () => {
+  it('takes no write, and leads no client to the original, if it is a plain copy of the only host', async () => {
     const transcript = await transcriptOf(`
       settings h1 1 "KVS_MEMBERS=h1=$(address 1)" KVS_SHARDS=1 KVS_REPLICAS=1
       export KVS_ENDPOINTS=$(address 1) RAFTCTL_ENDPOINTS=$(address 1)
@@ -63,13 +63,34 @@ describe('a copy of one host of a store with shards', function () {
       start h1; ready h1
       settings c 3 KVS_ID=h1 "KVS_DATA_DIR=$CLUSTER/copy" KVS_SHARDS=1 "KVS_MEMBERS=h1=$(address 3)"
       start c
+      kvs put a early --endpoints "$(address 3)" --timeout 10s || true
       until grep -rqs 'another h1 runs at' "$CLUSTER/c"; do sleep 0.1; done
-      expected=copy
-      kvs put a copy --endpoints "$(address 3)" --timeout 3s || expected=live
-      echo "$expected is $(kvs get a)"
+      kvs put a copy --endpoints "$(address 3)" --timeout 3s 2>&1 | sed 's/^/put: /' || true
+      echo "a is $(kvs get a)"
       for n in c h1; do stop "$n"; done
     `);
-    expect(transcript).to.match(/^(live|copy) is \1$/m);
+    expect(transcript)
+      .to.match(/^a is live$/m)
+      .and.to.match(/^put: .*another h1 runs at.*raftctl recover/m);
+  });
+
+  it('leads no client to the original if it is a plain copy of one of three hosts', async () => {
+    const transcript = await transcriptOf(`
+      others="h1=$(address 1),h2=$(address 2)"
+      for i in 1 2 3; do settings "h$i" "$i" "KVS_MEMBERS=$others,h3=$(address 3)" KVS_SHARDS=1; start "h$i"; done
+      export KVS_ENDPOINTS=$(address 1) RAFTCTL_ENDPOINTS=$(address 1)
+      raftctl init
+      kvs put a live
+      ready h3; stop h3
+      cp -r "$CLUSTER/h3/data" "$CLUSTER/copy"
+      start h3; ready h3
+      settings c 4 KVS_ID=h3 "KVS_DATA_DIR=$CLUSTER/copy" KVS_SHARDS=1 "KVS_MEMBERS=$others,h3=$(address 4)"
+      start c
+      kvs put a copy --endpoints "$(address 4)" --timeout 10s || true
+      echo "a is $(kvs get a)"
+      for n in h3 h2 h1; do stop "$n"; done
+    `);
+    expect(transcript).to.match(/^a is live$/m);
   });
 
   it('serves all keys of a source whose target was to be on another host', async () => {

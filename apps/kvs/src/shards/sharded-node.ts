@@ -270,7 +270,8 @@ export function composeSharded(settings: ShardedSettings, firstSnapshot: Restore
       const caller = credential === undefined ? {} : { credential };
       await runtime.begin(host, { clients, ...caller });
       const writes = new OwnWrites((group) => host.groups.get(group), PROBE_QUERY);
-      const own = new KvsClient({ ...caller, transport: writes.transport(clients), endpoints: runtime.endpoints });
+      const guarded = host.copyGuard.ownTransport(clients);
+      const own = new KvsClient({ ...caller, transport: writes.transport(guarded), endpoints: runtime.endpoints });
       client = own;
       if (http !== undefined && httpApi === true) {
         const [{ kvsRoutes }, { shardStores }] = await Promise.all([

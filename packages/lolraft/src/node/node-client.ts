@@ -132,14 +132,16 @@ function removalOr(error: unknown): unknown {
 
 /** How a node calls its own cluster. */
 export function ownClientOptions(
-  { address, clusterId }: RaftHost,
+  { address, clusterId, copyGuard }: RaftHost,
   network: Network,
   options: CheckedOptions,
   others: readonly string[] = network.members.map((member) => member.address),
 ): RaftClientOptions {
   const { timeout, attemptTimeout, credential } = options;
   return {
-    transport: onlyClusterWithId(clusterId, ownClientTransport(network, options), { credential }),
+    transport: onlyClusterWithId(clusterId, copyGuard.ownTransport(ownClientTransport(network, options)), {
+      credential,
+    }),
     endpoints: [address, ...others.filter((each) => !hasPortZero(each))],
     timeout,
     attemptTimeout,

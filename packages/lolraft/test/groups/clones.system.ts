@@ -1,9 +1,11 @@
 import { cpSync } from 'node:fs';
 import { GroupCensus } from '@lolraft/node/internal';
+import { RaftClient } from '@lolraft/raft-client';
+import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import type { RaftAppNode } from '../../src/index.js';
 import { failure, freeMembers, testNodes } from '../support/cluster.js';
-import { append, GroupNodes, holds, IDS, namesOf, votersOf } from './support.js';
+import { append, GroupNodes, holds, IDS, namesOf, votersOf, votes } from './support.js';
 
 describe('a clone on other ports, beside its original', () => {
   const [originals, clones] = [testNodes(), testNodes()];
@@ -39,6 +41,47 @@ describe('a clone on other ports, beside its original', () => {
     expect(await append(first, 'old', 'A')).to.equal('aAA');
     expect(await usedNames(first)).to.deep.equal(['old', 'onlyA']);
     expect(namesOf(second)).not.to.include('old');
+  });
+
+  it('of one of three nodes lets no client reach the original, which can still move', async () => {
+    const nodes = await original.startThree();
+    const [first] = nodes;
+    await Promise.all(nodes.map((node) => node.createGroup('old')));
+    await originals.stop('n3');
+    cpSync(originals.path('n3'), clones.path('n3'), { recursive: true });
+    await holds(await original.start('n3'), 'old', '');
+    clones.members = { ...originals.members, ...(await freeMembers(['n3'])) };
+    const copy = await clone.start('n3');
+    await using outside = new RaftClient({ transport: new WsClientTransport(), endpoints: [copy.raft.address] });
+    for (const client of [outside, copy.client])
+      for (const each of [client, client.group('old')]) {
+        const error = await failure(each.write(Buffer.from('staging'), { timeout: 5_000 }));
+        expect(error.message).to.match(/a cluster of its own/);
+        expect(error.code).to.equal('STORE_REFUSED');
+      }
+    expect([await append(first, 'main', 'A'), await append(first, 'old', 'A')]).to.deep.equal(['A', 'A']);
+
+    await originals.stop('n3');
+    originals.members = { ...originals.members, ...(await freeMembers(['n3'])) };
+    const moved = await original.start('n3');
+    expect([await append(moved, 'main', 'B'), await append(moved, 'old', 'B')]).to.deep.equal(['AB', 'AB']);
+  });
+
+  it('names no other member while no leader has reached it', async () => {
+    const [, , third] = await original.startThree();
+    await votes(third, 'main');
+    for (const id of IDS) await originals.stop(id);
+    originals.members = { ...originals.members, ...(await freeMembers(['n3'])) };
+    const { client, raft } = await original.start('n3');
+    const { membership, peers } = await client.status(raft.address);
+    expect([...membership.members, ...peers].map(({ address }) => address)).to.deep.equal([
+      '',
+      '',
+      raft.address,
+      '',
+      '',
+    ]);
+    expect((await failure(client.status(originals.members['n1'], { timeout: 500 }))).message).to.include('To move n3');
   });
 
   it('of three nodes creates, deletes and leaves no group of the original', async () => {

@@ -42,7 +42,7 @@ export async function survey(client: StatusClient, endpoints: readonly string[],
     if (!('status' in answer)) continue;
     // Skip a member that has already responded at another address.
     for (const { id, address } of answer.status.membership.members)
-      if (!known.has(address) && !ids.has(id)) found.set(address, id);
+      if (address !== '' && !known.has(address) && !ids.has(id)) found.set(address, id);
   }
   const others = await Promise.all([...found].map(([endpoint, id]) => requestStatus(client, endpoint, timeout, id)));
   const responses = deduplicate([...named, ...others]);

@@ -262,7 +262,8 @@ export class LeaderSearch {
 
   #failed(address: string, error: RaftError): void {
     this.#lastError = error;
-    if (error.code === 'GROUP_NOT_FOUND' || decide(error, true) === 'fail') this.#permanentErrors.set(address, error);
+    const isFinal = error.code === 'GROUP_NOT_FOUND' || hasReason(error, 'RUNNING_COPY');
+    if (isFinal || decide(error, true) === 'fail') this.#permanentErrors.set(address, error);
     else this.#permanentErrors.delete(address);
     const { addresses, onPermanentFailure } = this.#options;
     // One node's word is enough, because a deletion is never taken back. Another node may be down for long.

@@ -409,7 +409,10 @@ export type MemberRole = 'voter' | 'incoming' | 'outgoing' | 'learner';
 export interface MemberStatus {
   /** The member's id. */
   readonly id: NodeId;
-  /** Where the other members dial it. A group's only member reports where it runs. */
+  /**
+   * Where the other members dial it. A group's only member reports where it runs. Empty if the node that
+   * reports may be a copy.
+   */
   readonly address: string;
   /** Whether it votes. */
   readonly role: MemberRole;

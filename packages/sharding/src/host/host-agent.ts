@@ -6,8 +6,10 @@ import {
   RaftError,
   type RaftGroup,
   type RaftHost,
+  StoreRefusedError,
+  UnavailableError,
 } from '@lolraft/raft-core';
-import { isRevocation, withDefaults, drawHex128, waitFor } from '@lolraft/raft-core/internal';
+import { because, isRevocation, withDefaults, drawHex128, waitFor } from '@lolraft/raft-core/internal';
 import { OtherMapError } from '../client/errors.js';
 import { type Inherited, INHERITED_SINCE } from '../backup/inherited.js';
 import type { DirectoryClient } from '../client/directory-client.js';
@@ -23,7 +25,7 @@ import type { HostNote } from './host-note.js';
 import type { LocalReplicas } from './local-replicas.js';
 
 export interface HostAgentOptions {
-  readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups' | 'stopGroup'>;
+  readonly host: Pick<RaftHost, 'id' | 'address' | 'storeId' | 'clusterId' | 'groups' | 'stopGroup' | 'copyGuard'>;
   readonly directory: DirectoryClient;
   readonly note: HostNote;
   readonly replicas: Pick<LocalReplicas, 'follow' | 'close'>;
@@ -97,6 +99,7 @@ export class HostAgent {
 
   async #run(): Promise<void> {
     const { clock, directory, times, onTrouble } = this.#options;
+    await this.#checkFormerAddress().catch((error: unknown) => onTrouble?.('the address of this host', error));
     while (!this.#isClosed()) {
       try {
         await this.#resumeGeneration();
@@ -107,6 +110,21 @@ export class HostAgent {
       }
       await waitFor(clock, times.interval ?? COORDINATOR_TIMES.interval, this.#end.signal);
     }
+  }
+
+  /**
+   * A host at a new address serves no call until it has looked for its original at the stored one. Its map would lead
+   * clients there, and it may share no group with a host that could refuse it.
+   */
+  async #checkFormerAddress(): Promise<void> {
+    const { host, note, directory } = this.#options;
+    const stored = note.completeMap(directory.known);
+    const former = stored.hosts[host.id]?.address;
+    if (former === undefined || former === host.address) return;
+    const waits = new UnavailableError(`${host.id} looks for its original at ${former}`, 'not_applied');
+    const serve = host.copyGuard.refuse(waits);
+    const hosts = { ...stored.hosts, [host.id]: { address: former, store: host.storeId } };
+    await this.#refuseDuplicate({ ...stored, hosts }).finally(serve);
   }
 
   /** With TLS, a removed host cannot read the map that would tell it of its removal. */
@@ -198,6 +216,7 @@ export class HostAgent {
   async #refuseDuplicate(map: ShardMap): Promise<void> {
     this.#duplicate ??= await this.#findOriginal(map);
     if (this.#duplicate === undefined) return;
+    this.#options.host.copyGuard.refuse(because('RUNNING_COPY', new StoreRefusedError(this.#duplicate)));
     // A copy would lead each group that has no other member, and acknowledge writes that the service never gets.
     await this.#stopGroups();
     this.#options.warn('duplicate', this.#duplicate);
@@ -215,7 +234,8 @@ export class HostAgent {
     if (report.store === host.storeId && report.address === host.address) return undefined;
     return (
       `another ${host.id} runs at ${known.address} with the data directory that the service knows, so this one is ` +
-      'refused. Stop it, or give it another id. To replace the other one, stop that and restart this one'
+      'refused. Stop it, or give it another id. To replace the other one, stop that and restart this one. To try ' +
+      'out a copy, make it a cluster of its own with "raftctl recover"'
     );
   }
 

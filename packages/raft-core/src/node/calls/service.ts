@@ -21,6 +21,7 @@ import type { Events, HostEvents } from '../events.js';
 import { keepState } from '../group/keep-state.js';
 import type { GroupDriver } from '../group/group-driver.js';
 import type { RaftGroup } from '../group/group.js';
+import type { CopyGuard } from '../host/copy-guard.js';
 import type { Mounts } from './mounts.js';
 import type { WriteCaller, WriteResult } from '../group/proposals.js';
 import type { ReadCaller, ReadResult } from '../group/read-queue.js';
@@ -48,6 +49,7 @@ export class Service {
   /** Resolves with false if the storage does not support it. */
   readonly #eraseStorage: () => Promise<boolean>;
   readonly #checkSnapshots: () => Promise<void>;
+  readonly #guard: CopyGuard;
 
   constructor(
     group: (id: GroupId) => RaftGroup,
@@ -60,7 +62,9 @@ export class Service {
     groups: () => ReadonlyMap<GroupId, RaftGroup>,
     eraseStorage: () => Promise<boolean>,
     checkSnapshots: () => Promise<void>,
+    guard: CopyGuard,
   ) {
+    this.#guard = guard;
     this.#checkSnapshots = checkSnapshots;
     this.#eraseStorage = eraseStorage;
     this.#groups = groups;
@@ -77,6 +81,7 @@ export class Service {
   handle(request: ServiceRequest, context: CallContext, caller: ResponseEnd): void {
     const end = this.#mounts().isStarting ? callWhileStarting(caller) : caller;
     try {
+      this.#guard.check();
       if (request.type === 'write') {
         const { writes, failure } = this.#driver(request.group);
         const { session, sequence, window, payload, acknowledge = 'apply' } = request;
@@ -108,7 +113,10 @@ export class Service {
       case 'status':
         if (request.checkSnapshots === true)
           return this.#checkSnapshots().then(() => this.#call({ type: 'status', group: request.group }, context));
-        return Promise.resolve({ type: 'status', status: { ...group.status(), ...this.#condition() } });
+        return Promise.resolve({
+          type: 'status',
+          status: { ...this.#guard.shown(group.status()), ...this.#condition() },
+        });
       case 'changeMembership': {
         const { changes, expected, force, addReplica } = request;
         const caller = { timeout: context.remaining, signal: context.signal };
@@ -162,6 +170,7 @@ export class Service {
   }
 
   #open<T>(open: () => AsyncIterable<T>): AsyncIterable<T> {
+    this.#guard.check();
     return this.#mounts().isStarting ? streamWhileStarting(open) : open();
   }
 
@@ -215,8 +224,9 @@ export class Service {
         if (this.#isClosed()) throw new ClosedError('the node');
         // The group was restarted. The client must watch again to follow the new instance.
         if (this.#group(group.id) !== group) throw new ClosedError(`group ${group.id}`);
+        this.#guard.check();
         changed = false;
-        yield { type: 'status', status: group.status() };
+        yield { type: 'status', status: this.#guard.shown(group.status()) };
         const timer = this.#clock.setTimer(interval, notify);
         await new Promise<void>((resolve) => {
           wake = resolve;

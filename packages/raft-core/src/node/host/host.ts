@@ -13,6 +13,7 @@ import type { SnapshotStore } from '../../ports/snapshots.js';
 import type { RaftStorage, StoredState } from '../../ports/storage.js';
 import type { CallContext, PeerIdentity, PeerTraffic, Transport, TransportHandlers } from '../../ports/transport.js';
 import { Contacts } from './contacts.js';
+import { CopyGuard } from './copy-guard.js';
 import { DiskWriter, type DiskWriterHandlers, type ReserveDeps } from '../disk/disk-writer.js';
 import { FULL_RETRY_MS, retryDelayOf } from '../disk/reserve.js';
 import { Elections } from './elections.js';
@@ -89,6 +90,8 @@ export class RaftHost {
   /** @internal The id of the data directory, also if the host has no group. */
   readonly storeId: string;
   readonly events = new Events<HostEvents>();
+  /** @internal */
+  readonly copyGuard: CopyGuard = new CopyGuard(this);
   readonly #start: RecordedStart;
   readonly #clock: Clock;
   readonly #transport: Transport;
@@ -214,6 +217,7 @@ export class RaftHost {
         return storage.eraseCompacted !== undefined || !storage.capabilities.durable;
       },
       async () => await this.#audit?.request(),
+      this.copyGuard,
     );
     const handlers: DiskWriterHandlers = {
       onWritten: (group, write) => {
@@ -569,6 +573,7 @@ export class RaftHost {
    * @throws {MethodNotFoundError | RaftError}
    */
   async invoke(service: string, method: string, payload: Uint8Array, caller: CallContext): Promise<Uint8Array> {
+    this.copyGuard.check();
     return (await this.#mounts.call({ type: 'invoke', service, method, payload }, caller)).value;
   }
 
