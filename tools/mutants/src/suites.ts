@@ -211,6 +211,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
       only: /^(archived-log|archive-rules|log-tree|choose-history|retention|replay-start|restart-check)\b/,
       sources: /\/archive\//,
     },
+    { project: 'packages/lolraft', only: /^archive\/stopping\b/, sources: /\/archive\/archiver/ },
     { project: 'packages/lolraft', only: /^archive\/archiving\b/, sources: /\/archive\/(archiver|log-upload|own-log)/ },
     { project: 'packages/lolraft', only: /^archive\/histories\b/, sources: /\/archive\/(.*histor|bootstrap)/ },
     { project: 'packages/lolraft', only: /^archive\b/, sources: /\/archive\// },

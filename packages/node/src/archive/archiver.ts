@@ -21,11 +21,13 @@
  * 4. The code that runs can restore the latest state. So a backup follows a new version, a `keep`, and a restart after
  *    which a replay may need other code; see `RestartCheck`. A crash loop delays the last kind.
  * 5. The group never waits for the archive. A job that fails is reported and repeated, also for a broken invariant.
+ * 6. A node that stops takes no command once its last upload is due, also if it leads later. So that upload has all
+ *    writes that it has acknowledged as a leader.
  *
  * The contents of the archive are input: they may be damaged, and other nodes change them. No assertion relies on them.
  */
 import { type Archive, type RaftGroup, type RaftHost, type StoredState, systemClock } from '@lolraft/raft-core';
-import { waitAtMost } from '@lolraft/raft-core/internal';
+import { waitAtMost, waitFor } from '@lolraft/raft-core/internal';
 import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
 import type { BackupSource } from './backups.js';
@@ -52,6 +54,9 @@ import { SwitchBackup } from './switch-backup.js';
 
 /** Milliseconds that a shutdown waits for the last upload of the log. */
 const FLUSH_TIMEOUT = 3_000;
+/** Milliseconds that it waits for pending writes before that. Without a majority, they never end. */
+const SETTLE_TIMEOUT = 1_000;
+const SETTLE_POLL = 5;
 const BARRIER_TIMEOUT = 10_000;
 
 export interface ArchiverOptions extends Omit<RecordOptions, 'origin'> {
@@ -195,6 +200,7 @@ export class Archiver {
   }
 
   async #flush({ group, stop, check }: MemberWork): Promise<void> {
+    const isSettled = await endWrites(group);
     let err: unknown = new Error('the archive responds too slowly');
     const store = async (): Promise<void> => {
       const history = await check.lookUpHistory();
@@ -215,6 +221,7 @@ export class Archiver {
       store().catch((error: unknown) => (err = error)),
       FLUSH_TIMEOUT,
     );
+    if (!isSettled) err ??= new Error('some writes were still pending');
     if (err !== undefined) this.#options.log.warn({ err }, 'the last entries may not be in the archive');
   }
 
@@ -367,6 +374,17 @@ export class Archiver {
     });
     return { key, history, stop, upload, groups, startedAt: performance.now() };
   }
+}
+
+/** Rule 6. Resolves with whether the writes that the group took here have ended and are applied. */
+async function endWrites(group: RaftGroup): Promise<boolean> {
+  group.endCommands();
+  const clock = systemClock();
+  const end = clock.now() + SETTLE_TIMEOUT;
+  // A write may be acknowledged at its commit, and only applied entries are uploaded.
+  const isSettled = (): boolean => group.failure !== undefined || (group.pending.writes === 0 && !group.isAppBehind);
+  while (!isSettled() && clock.now() < end) await waitFor(clock, SETTLE_POLL);
+  return isSettled();
 }
 
 function sourceOf(

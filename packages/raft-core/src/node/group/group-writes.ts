@@ -7,6 +7,7 @@ import { copyForCall } from '../../model/copy-for-call.js';
 import type { EntryDraft } from '../../model/entry-draft.js';
 import { EntryKind, MAX_WINDOW, type Proposal } from '../../model/entry.js';
 import {
+  ClosedError,
   ClusterVersionError,
   EntryTooLargeError,
   InternalError,
@@ -83,6 +84,8 @@ export class GroupWrites {
   readonly #meter: CallMeter;
   readonly #forwarded: ApplyWaiters;
   readonly sessionRoom: SessionCapacity;
+  /** See `RaftGroup.endCommands`. */
+  takesCommands = true;
   #nextSpaceProbe = -Infinity;
 
   constructor(deps: WriteDeps) {
@@ -164,6 +167,7 @@ export class GroupWrites {
     }
     const refused = this.#refuseHere(payload);
     if (refused !== undefined) return refused;
+    if (!this.takesCommands) return new ClosedError('the node');
     const cached = session === 0 ? undefined : this.#cachedResult(session, sequence);
     if (cached instanceof RaftError) return cached;
     if (cached !== undefined) {

@@ -140,6 +140,11 @@ export class RaftGroup {
     return this.#driver.writes.roleOfCommand(payload);
   }
 
+  /** @internal For a node that stops: whenever it leads from now on, it refuses commands. Pending ones go on. */
+  endCommands(): void {
+    this.#driver.writes.takesCommands = false;
+  }
+
   /** @internal See `RaftApp.roleOfQuery`. */
   roleOfQuery(request: Uint8Array): AccessRole {
     return this.#driver.writes.roleOfQuery(request);

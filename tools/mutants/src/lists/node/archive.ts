@@ -101,6 +101,7 @@ export const ARCHIVE: readonly Mutant[] = [
     'await check.lookUpHistory();',
     'check.history;',
   ),
+  one('a-stopping-node-takes-writes-after-its-last-upload', RULE, 'archiver', 'group.endCommands();', ''),
   one('an-old-copy-continues-a-history-of-backups', RULE, 'own-log', 'if (isOwn === false) return different;', ''),
   one(
     'a-restart-hides-a-keep',
