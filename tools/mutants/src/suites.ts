@@ -208,7 +208,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/node', only: /^group-lists\b/, sources: /\/archive\/group-/ },
     {
       project: 'packages/node',
-      only: /^(archived-log|archive-rules|log-tree|choose-history|retention|replay-start|restart-check)\b/,
+      only: /^(archived-log|archive-rules|own-log|log-tree|choose-history|retention|replay-start|restart-check)\b/,
       sources: /\/archive\//,
     },
     { project: 'packages/lolraft', only: /^archive\/stopping\b/, sources: /\/archive\/archiver/ },

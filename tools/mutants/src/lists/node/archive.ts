@@ -102,6 +102,7 @@ export const ARCHIVE: readonly Mutant[] = [
     'check.history;',
   ),
   one('a-stopping-node-takes-writes-after-its-last-upload', RULE, 'archiver', 'group.endCommands();', ''),
+  one('clones-commit-equal-entries', RULE, 'own-log', 'Math.floor(Math.random() * 2 ** 32)', '0'),
   one('an-old-copy-continues-a-history-of-backups', RULE, 'own-log', 'if (isOwn === false) return different;', ''),
   one(
     'a-restart-hides-a-keep',
