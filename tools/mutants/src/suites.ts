@@ -107,6 +107,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'packages/raft-core', only: /^node\/init-archives\b/, sources: /\/bootstrap\/init/ },
     { project: 'tools/integration', only: /^erasure\.system/, sources: /\/erasure/ },
     { project: 'packages/app', only: /^changes\b/, sources: /\/evaluation/ },
+    { project: 'packages/lolraft', only: /^groups\/clones\b/, sources: /\/copy-guard/ },
     { project: 'tools/node-sim', only: /^bootstrap\b/, sources: /\/bootstrap\/(init|sent-backup)/ },
     { project: 'apps/raftctl', only: /^init\b/, sources: /\/(restore-conflict|sent-backup|init\.)/ },
     ...CORE,

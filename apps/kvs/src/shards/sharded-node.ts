@@ -254,7 +254,7 @@ export function composeSharded(settings: ShardedSettings, firstSnapshot: Restore
         maintenance.remove(group);
         folders.remove(group);
       });
-      return [...common.services(), watched, ...service.mounted, maintenance.mount(host), backups];
+      return [...common.services(host), watched, ...service.mounted, maintenance.mount(host), backups];
     },
     async attach(host, http, security) {
       warnings.logTo((text) => security.warn(text));

@@ -1,4 +1,4 @@
-import type { GroupOptions, MountedService, ProblemCheck, RaftGroup } from '@lolraft/raft-core';
+import type { GroupOptions, MountedService, ProblemCheck, RaftGroup, RaftHost } from '@lolraft/raft-core';
 import { DIRECTORY, directoryCodec } from '../directory/directory-app.js';
 import { encodeShardQuery } from '../group/orders.js';
 import type { ShardMonitor } from '../monitor/shard-monitor.js';
@@ -13,7 +13,7 @@ export interface ShardComposition {
   readonly group: (id: string) => GroupOptions;
   readonly placedGroup: (id: string) => GroupOptions;
   readonly barrier: (group: RaftGroup, options: Parameters<RaftGroup['read']>[1]) => Promise<unknown>;
-  readonly services: () => readonly MountedService[];
+  readonly services: (host: RaftHost) => readonly MountedService[];
   readonly metrics: () => readonly ShardMonitor['metrics'][];
   readonly placement: () => ShardMonitor['placement'];
   readonly statusSource: (showsKeys: boolean) => ReturnType<ShardRuntime['statusSource']>;
@@ -30,7 +30,7 @@ export function shardComposition(runtime: ShardRuntime, keys: 'text' | 'bytes'):
     group: runtime.storedGroups,
     placedGroup: runtime.storedGroups,
     barrier: (group, options) => group.read(group.id === DIRECTORY ? MAP_QUERY : PROBE_QUERY, options),
-    services: () => runtime.services,
+    services: (host) => runtime.servicesOf(host),
     metrics: () => [runtime.monitor().metrics],
     placement: () => runtime.monitor().placement,
     statusSource: (showsKeys) => runtime.statusSource({ keys: showsKeys ? keys : 'hidden' }),

@@ -69,7 +69,7 @@ export class ShardHost implements AsyncDisposable {
         logGroupFailures(owner, log);
         return [
           ...(typeof services === 'function' ? services(owner) : services),
-          ...runtime.services,
+          ...runtime.servicesOf(owner),
           identityService(owner),
         ];
       },

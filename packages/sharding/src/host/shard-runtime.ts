@@ -112,6 +112,7 @@ export class ShardRuntime implements AsyncDisposable {
   #hasAppliedBootstrap = false;
   #running: Running | undefined;
   #monitor: SurveyMonitor | undefined;
+  #endStart: (() => void) | undefined;
   #closing: Promise<void> | undefined;
 
   constructor(options: ShardRuntimeOptions) {
@@ -166,6 +167,15 @@ export class ShardRuntime implements AsyncDisposable {
       ...(describeBuild ? [this.#rollbackService()] : []),
       ...(options.app.services ?? []),
     ];
+  }
+
+  /**
+   * @internal `services`, for a host that does not listen yet. One that has run before serves no call until `begin`
+   * has compared its address with the stored one, because its directory would lead the clients of a copy elsewhere.
+   */
+  servicesOf(host: RaftHost): readonly MountedService[] {
+    if (host.note !== undefined) this.#endStart = host.copyGuard.refuse(startingError());
+    return this.services;
   }
 
   #rollbackService(): MountedService {
@@ -305,8 +315,7 @@ export class ShardRuntime implements AsyncDisposable {
   }
 
   get #started(): Running {
-    if (this.#running === undefined)
-      throw because('STARTING', new UnavailableError('the host is starting', 'not_applied'));
+    if (this.#running === undefined) throw startingError();
     return this.#running;
   }
 
@@ -448,6 +457,7 @@ export class ShardRuntime implements AsyncDisposable {
     conversion.start();
     coordinator.start();
     agent.start();
+    this.#endStart?.();
     this.#monitor?.start();
     compareMaps({ host, note, agent, directory, caller, interval, warn, signal: end.signal }).catch((error: unknown) =>
       onTrouble?.('the comparison of maps with other hosts', error),
@@ -479,4 +489,8 @@ export class ShardRuntime implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+function startingError(): UnavailableError {
+  return because('STARTING', new UnavailableError('the host is starting', 'not_applied'));
 }

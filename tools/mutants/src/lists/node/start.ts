@@ -1,6 +1,8 @@
 import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const node = mutantsOf('packages/lolraft/src/node');
+const host = mutantsOf('packages/raft-core/src/node/host');
+const COPY = 'a copy leads no client to its original';
 const bootstrap = mutantsOf('packages/raft-core/src/node/bootstrap');
 
 /** Faults of how a node finds or begins its cluster. */
@@ -11,6 +13,14 @@ export const START: readonly Mutant[] = [
     'identity',
     'if (found === id)',
     "if (found !== '')",
+  ),
+  host('a-refused-copy-serves-clients', COPY, 'copy-guard', 'this.refuse(error);', ';'),
+  host(
+    'a-node-at-a-new-address-names-the-others',
+    COPY,
+    'copy-guard',
+    '#hasMetLeader = false;',
+    '#hasMetLeader = true;',
   ),
   node(
     'a-normal-start-opens-a-development-folder',
