@@ -32,9 +32,9 @@ import type { Log } from '../log/log.js';
 import type { AppParts } from '../run/composition.js';
 import type { BackupSource } from './backups.js';
 import { type ArchiveDeps, ArchiveProblem } from './deps.js';
-import { type EntryId, idIn } from './entry-id.js';
+import { idIn } from './entry-id.js';
 import { GroupBackups } from './group-backups.js';
-import { GroupLister } from './group-lister.js';
+import { TermLists } from './group-lister.js';
 import { POLL_INTERVAL, startLeaderWork } from './leader-work.js';
 import { LogLag } from './log-lag.js';
 import { LogTail } from './log-tail.js';
@@ -100,18 +100,15 @@ export class Archiver {
   #member: MemberWork | undefined;
   #term: TermWork | undefined;
   #replayStart = new ReplayStart(0, 0);
-  /** The last term in which this process has led, and the last entry that it has applied, if it has groups. */
-  #ledTerm: number | undefined;
-  #lastApplied: EntryId | undefined;
-  /** Once `close` has begun: the history that has this log, and the first entry since then of `#ledTerm`. */
-  #closing: { history?: string; entry?: EntryId } | undefined;
-  #lister: GroupLister | undefined;
+  /** Undefined unless the node runs groups beside `main`. */
+  readonly #lists: TermLists | undefined;
   #host: RaftHost | undefined;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(options: ArchiverOptions) {
     this.#options = options;
     this.#switchBackup = new SwitchBackup(options.app, options.log);
+    this.#lists = options.app.otherGroups && new TermLists(options.archive, options.app.otherGroups);
     this.report = new ArchiveReport(options.archive.location, options.log);
   }
 
@@ -134,13 +131,13 @@ export class Archiver {
       if (batch === undefined) return;
       this.#tail.add(batch, Date.now());
       if (hasLog) this.#replayStart.onApplied(batch);
-      if (app.otherGroups !== undefined) this.#noteApplied(idIn(batch, index));
+      this.#lists?.noteApplied(idIn(batch, index));
     });
     // A term may be shorter than the interval of `#update`.
     host.events.on('state', ({ group, role, term }) => {
-      if (group === id && role === 'leader') this.#ledTerm = term;
+      if (group === id && role === 'leader') this.#lists?.noteLed(term);
     });
-    if (own?.status().role === 'leader') this.#ledTerm = own.status().term;
+    if (own?.status().role === 'leader') this.#lists?.noteLed(own.status().term);
     host.backupStatus = () => {
       const groupsAge = this.#term?.groups?.age;
       const savesGroups = app.otherGroups && { savesGroups: true };
@@ -173,7 +170,7 @@ export class Archiver {
   /** Uploads the last entries, for up to `FLUSH_TIMEOUT`, and stops all work. */
   async close(): Promise<void> {
     clearInterval(this.#timer);
-    this.#closing = {};
+    this.#lists?.beginClose();
     this.#term?.stop.abort();
     // The node may close before the first check of its era has begun or ended.
     if (this.#host !== undefined && this.#isMemberStale(this.#host, this.#group)) this.#replaceMember(this.#host);
@@ -185,18 +182,10 @@ export class Archiver {
 
   /** Call it after the host has closed. If all nodes stop, this one may have led a term after `close`. */
   async listLastTerm(): Promise<void> {
-    const { history, entry } = this.#closing ?? {};
-    if (history === undefined || entry === undefined) return;
-    const stored = this.#listerOf(history, entry.term)
-      ?.store(() => Promise.resolve(entry), AbortSignal.timeout(FLUSH_TIMEOUT))
+    const stored = this.#lists
+      ?.storeAfterClose(AbortSignal.timeout(FLUSH_TIMEOUT))
       .catch((err: unknown) => this.#options.log.warn({ err }, 'the last list of the groups is not in the archive'));
     await waitAtMost(systemClock(), Promise.resolve(stored), FLUSH_TIMEOUT);
-  }
-
-  #noteApplied(entry: EntryId): void {
-    this.#lastApplied = entry;
-    const closing = this.#closing;
-    if (closing && entry.term === this.#ledTerm && entry.term !== closing.entry?.term) closing.entry = entry;
   }
 
   async #flush({ group, stop, check }: MemberWork): Promise<void> {
@@ -213,7 +202,7 @@ export class Archiver {
         (isStored) => (isStored ? undefined : unstored),
         (error: unknown) => error,
       );
-      if (err === undefined && this.#closing !== undefined) this.#closing.history = history;
+      if (err === undefined) this.#lists?.noteFlushed(history);
       await this.#switchBackup.step(deps, upload.end !== undefined);
     };
     await waitAtMost(
@@ -225,24 +214,8 @@ export class Archiver {
     if (err !== undefined) this.#options.log.warn({ err }, 'the last entries may not be in the archive');
   }
 
-  /** As `LogUpload.flush`. If this node has led the term of its last entry, it also lists the groups. */
-  async #flushWithList(deps: ArchiveDeps, upload: LogUpload, knownEnd?: number): Promise<boolean> {
-    const { appliedIndex } = deps.group.status();
-    const known = this.#lastApplied?.index === appliedIndex ? this.#lastApplied : undefined;
-    // It is read first, so that the upload has it.
-    const entry = known ?? (this.#options.app.otherGroups && (await upload.ownLog.idOf(appliedIndex)));
-    const isStored = await upload.flush(knownEnd);
-    if (isStored && entry !== undefined && entry.term === this.#ledTerm)
-      await this.#listerOf(deps.history, entry.term)?.store(() => Promise.resolve(entry), deps.signal);
-    return isStored;
-  }
-
-  /** Undefined without groups. */
-  #listerOf(history: string, term: number): GroupLister | undefined {
-    const { archive, app } = this.#options;
-    if (this.#lister?.history !== history || this.#lister.term !== term)
-      this.#lister = app.otherGroups && new GroupLister(archive, app.otherGroups, history, term);
-    return this.#lister;
+  #flushWithList(deps: ArchiveDeps, upload: LogUpload, knownEnd?: number): Promise<boolean> {
+    return this.#lists?.flush(deps, upload, knownEnd) ?? upload.flush(knownEnd);
   }
 
   #isMemberStale(host: RaftHost, group: RaftGroup | undefined): boolean {
@@ -345,7 +318,7 @@ export class Archiver {
     const deps = { ...this.#depsOf(group, stop), history };
     const upload = app.saveShards === undefined ? new LogUpload(deps, this.#tail) : undefined;
     const replayStart = this.#replayStart;
-    const lister = this.#listerOf(history, group.log.lastTerm);
+    const lister = this.#lists?.listerOf(history, group.log.lastTerm);
     const groups = app.otherGroups && upload && lister && new GroupBackups(deps, app.otherGroups, lister, upload, log);
     const source = sourceOf(group, app, groups);
     const restartCheck = upload && new RestartCheck(deps, upload, replayStart);

@@ -11,6 +11,7 @@ import type { RaftClient } from '@lolraft/raft-client';
 import type { Archive, GroupId } from '@lolraft/raft-core';
 import { Semaphore } from '@lolraft/raft-core/internal';
 import type { GroupFate } from '../backup/group-census.js';
+import type { ArchiveDeps } from './deps.js';
 import { type EntryId, tagOf } from './entry-id.js';
 import {
   findLists,
@@ -22,6 +23,7 @@ import {
   putList,
   readList,
 } from './group-parts.js';
+import type { LogUpload } from './log-upload.js';
 
 /** What a node knows of the groups of its cluster. */
 export interface GroupSource {
@@ -106,6 +108,69 @@ export class GroupLister {
       return [id, state === previous?.state ? previous : { state, since: Date.now() }] as const;
     });
     return { isComplete: isComplete || this.isSurveyed, groups: new Map(entries) };
+  }
+}
+
+/** Follows the terms that a process leads, so that each gets its last list. See rule 1. */
+export class TermLists {
+  readonly #archive: Archive;
+  readonly #source: GroupSource;
+  /** The last term in which this process has led, and the last entry that it has applied. */
+  #ledTerm: number | undefined;
+  #lastApplied: EntryId | undefined;
+  /** Once the node closes: the history that has this log, and the first entry since then of `#ledTerm`. */
+  #closing: { history?: string; entry?: EntryId } | undefined;
+  #lister: GroupLister | undefined;
+
+  constructor(archive: Archive, source: GroupSource) {
+    this.#archive = archive;
+    this.#source = source;
+  }
+
+  listerOf(history: string, term: number): GroupLister {
+    if (this.#lister?.history !== history || this.#lister.term !== term)
+      this.#lister = new GroupLister(this.#archive, this.#source, history, term);
+    return this.#lister;
+  }
+
+  noteLed(term: number): void {
+    this.#ledTerm = term;
+  }
+
+  noteApplied(entry: EntryId): void {
+    this.#lastApplied = entry;
+    const closing = this.#closing;
+    if (closing && entry.term === this.#ledTerm && entry.term !== closing.entry?.term) closing.entry = entry;
+  }
+
+  /** As `LogUpload.flush`. If this node has led the term of its last entry, it also lists the groups. */
+  async flush({ group, history, signal }: ArchiveDeps, upload: LogUpload, knownEnd?: number): Promise<boolean> {
+    const { appliedIndex } = group.status();
+    // It is read first, so that the upload has it.
+    const entry =
+      this.#lastApplied?.index === appliedIndex ? this.#lastApplied : await upload.ownLog.idOf(appliedIndex);
+    const isStored = await upload.flush(knownEnd);
+    if (isStored && entry !== undefined && entry.term === this.#ledTerm) await this.#storeAt(history, entry, signal);
+    return isStored;
+  }
+
+  beginClose(): void {
+    this.#closing = {};
+  }
+
+  /** The last upload has gone into this history. */
+  noteFlushed(history: string): void {
+    if (this.#closing !== undefined) this.#closing.history = history;
+  }
+
+  /** Lists the last term that this node has led since `beginClose`, if any. */
+  async storeAfterClose(signal: AbortSignal): Promise<void> {
+    const { history, entry } = this.#closing ?? {};
+    if (history !== undefined && entry !== undefined) await this.#storeAt(history, entry, signal);
+  }
+
+  #storeAt(history: string, entry: EntryId, signal: AbortSignal): Promise<void> {
+    return this.listerOf(history, entry.term).store(() => Promise.resolve(entry), signal);
   }
 }
 
