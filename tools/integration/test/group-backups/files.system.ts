@@ -1,7 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { text } from 'node:stream/consumers';
 import { RaftClient } from '@lolraft/raft-client';
 import { RESTORE_GAP, UnavailableError } from '@lolraft/raft-core';
 import { until } from '@lolraft/tool-process-kit';
