@@ -69,7 +69,7 @@ describe('a copy of one host of a store with shards', function () {
       echo "a is $(kvs get a)"
       for n in c h1; do stop "$n"; done
     `);
-    expect(transcript, transcript.slice(-1_500))
+    expect(transcript)
       .to.match(/^a is live$/m)
       .and.to.match(/^put: .*another h1 runs at.*raftctl recover/m);
   });

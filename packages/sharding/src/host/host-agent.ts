@@ -117,14 +117,16 @@ export class HostAgent {
    * clients there, and it may share no group with a host that could refuse it.
    */
   async #checkFormerAddress(): Promise<void> {
-    const { host, note, directory } = this.#options;
+    const { host, note, directory, bootstrap } = this.#options;
     const stored = note.completeMap(directory.known);
     const former = stored.hosts[host.id]?.address;
     if (former === undefined || former === host.address) return;
     const waits = new UnavailableError(`${host.id} looks for its original at ${former}`, 'not_applied');
     const serve = host.copyGuard.refuse(waits);
-    const hosts = { ...stored.hosts, [host.id]: { address: former, store: host.storeId } };
-    await this.#refuseDuplicate({ ...stored, hosts }).finally(serve);
+    // The note may be older than the first map, and name no host of the directory. The survey needs one.
+    const hosts = { [host.id]: { address: former, store: host.storeId } };
+    const groups = { [bootstrap.directory]: { founders: [], hosts: [host.id], left: [] } };
+    await this.#refuseDuplicate({ ...stored, hosts, groups, directory: bootstrap.directory }).finally(serve);
   }
 
   /** With TLS, a removed host cannot read the map that would tell it of its removal. */
