@@ -1,6 +1,7 @@
 import { cpSync } from 'node:fs';
 import { GroupCensus } from '@lolraft/node/internal';
 import { RaftClient } from '@lolraft/raft-client';
+import { until } from '@lolraft/tool-process-kit';
 import { WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import type { RaftAppNode } from '../../src/index.js';
@@ -45,13 +46,16 @@ describe('a clone on other ports, beside its original', () => {
 
   it('of one of three nodes lets no client reach the original, which can still move', async () => {
     const nodes = await original.startThree();
-    const [first] = nodes;
     await Promise.all(nodes.map((node) => node.createGroup('old')));
     await originals.stop('n3');
     cpSync(originals.path('n3'), clones.path('n3'), { recursive: true });
     await holds(await original.start('n3'), 'old', '');
     clones.members = { ...originals.members, ...(await freeMembers(['n3'])) };
+    // A start fails if the refusal comes before its end.
+    for (const id of ['n1', 'n2']) await originals.stop(id);
     const copy = await clone.start('n3');
+    const [first] = await Promise.all([original.start('n1'), original.start('n2')]);
+    await until(() => copy.raft.host.group('main').failure !== undefined, 'the copy is refused');
     await using outside = new RaftClient({ transport: new WsClientTransport(), endpoints: [copy.raft.address] });
     for (const client of [outside, copy.client])
       for (const each of [client, client.group('old')]) {

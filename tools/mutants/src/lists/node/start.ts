@@ -14,7 +14,7 @@ export const START: readonly Mutant[] = [
     'if (found === id)',
     "if (found !== '')",
   ),
-  host('a-refused-copy-serves-clients', COPY, 'copy-guard', 'this.refuse(error);', ';'),
+  host('a-refused-copy-serves-clients', COPY, 'copy-guard', 'this.refuse(error);', 'this.check();'),
   host(
     'a-node-at-a-new-address-names-the-others',
     COPY,
