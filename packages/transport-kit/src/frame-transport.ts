@@ -434,7 +434,11 @@ export class FrameTransport implements Transport {
       onRefused: (reason, remote, details) => handlers.onRefused(reason, remote, details),
       onFound: (peer, found) => handlers.onFound?.(peer, found),
       onOtherCluster: (peer, address, cluster) => handlers.onOtherCluster?.(peer, address, cluster),
-      onOriginalRunning: (peer) => handlers.onOriginalRunning?.(peer),
+      onOriginalRunning: (peer) => {
+        // A refused copy that stayed reachable would take its original's place at that one's next restart.
+        this.#peers?.close();
+        handlers.onOriginalRunning?.(peer);
+      },
     };
   }
 
@@ -485,7 +489,10 @@ export class FrameTransport implements Transport {
       local,
       address: this.#advertised,
       certificateProblem: (peer) => this.#certificateProblem(peer, channel),
-      admit: (as) => (as === 'client' ? guard.enter() : this.#listener?.admit(channel, as)),
+      admit: (as) => {
+        if (as === 'client') return guard.enter();
+        return this.#peers?.isClosed === true ? 'this process takes no more peers' : this.#listener?.admit(channel, as);
+      },
       onPeer: (from, peer, hello) => {
         const { dialledAddress } = hello;
         if (dialledAddress !== undefined && dialledAddress === this.#advertised)

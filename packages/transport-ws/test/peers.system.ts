@@ -297,6 +297,21 @@ describe('peers', () => {
     expect([a.downs, restarted.refusedAsCopy]).to.deep.equal([['it has restarted'], []]);
   });
 
+  it('that are refused as a copy leave all other peers, so that the original can move', async () => {
+    const [a, c, original] = [await start('a', {}), await start('c', {}), await start('b', {})];
+    const copy = await start('b', {}, 2);
+    original.setPeers([a.id, a.address]);
+    c.setPeers([copy.id, copy.address]);
+    await until(() => a.up.size + c.up.size === 2, 'each process of b has a peer');
+    copy.setPeers([a.id, a.address], [c.id, c.address]);
+    await until(() => c.refused.some((reason) => reason.includes('no more peers')), 'c has dialled the copy in vain');
+    await original.close();
+    const moved = await start('b', {}, 3);
+    moved.setPeers([a.id, a.address], [c.id, c.address]);
+    await until(() => [a, c].every(({ ups }) => ups.at(-1)?.incarnation === 3), 'the original is up');
+    expect([moved.refusedAsCopy, copy.up.size]).to.deep.equal([[], 0]);
+  });
+
   it('of an older build get an ordinary refusal if they are a copy', async () => {
     const [a, b] = [await start('a', {}), await start('b', {})];
     b.setPeers([a.id, a.address]);

@@ -65,7 +65,6 @@ describe('a clone on other ports, beside its original', () => {
       }
     expect([await append(first, 'main', 'A'), await append(first, 'old', 'A')]).to.deep.equal(['A', 'A']);
 
-    await clones.stop('n3');
     await originals.stop('n3');
     originals.members = { ...originals.members, ...(await freeMembers(['n3'])) };
     const moved = await original.start('n3');

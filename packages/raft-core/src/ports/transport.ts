@@ -127,7 +127,7 @@ export interface TransportHandlers {
   /**
    * Optional to call: `peer` has refused this process, because another process with this node's store has responded to
    * it since this one connected. So this store is a copy of one that runs. Never called for a process whose incarnation
-   * is in the other one's `history`. May be called again at each dial.
+   * is in the other one's `history`. May be called again. The transport should then drop its peers, but serve clients.
    */
   onOriginalRunning?(peer: NodeId): void;
   /** Messages were dropped because a queue was full or there was no connection. */

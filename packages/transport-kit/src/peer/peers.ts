@@ -15,14 +15,20 @@ export class Peers implements Flushable {
   /** For each unconnected peer, the number of messages dropped in this turn. */
   #dropped = new Map<NodeId, number>();
   #scheduled = false;
+  #isClosed = false;
 
   constructor(context: LinkContext, flusher: FlushScheduler) {
     this.#context = context;
     this.#flusher = flusher;
   }
 
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
   /** Takes effect at the end of the turn, so that nothing is reported from within the call. */
   set(peers: ReadonlyMap<NodeId, string>, fallbackAddresses: ReadonlyMap<NodeId, string>): void {
+    if (this.#isClosed) return;
     this.#wanted = new Map(peers);
     this.#fallbackAddresses = fallbackAddresses;
     this.#schedule();
@@ -98,6 +104,7 @@ export class Peers implements Flushable {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#wanted = undefined;
     this.#dropped.clear();
     for (const link of this.#links.values()) link.close();

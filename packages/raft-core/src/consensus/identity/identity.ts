@@ -149,7 +149,7 @@ export function refusalOf(s: ConsensusState): StoreRefusedError {
         withReason(
           `this data directory (${store}) is a copy: ` +
             `another process of ${node} was running with the original. To try out ` +
-            `a copy, recover it into a cluster of its own. To move ${node}, stop this copy, and move the original. ` +
+            `a copy, recover it into a cluster of its own. To move ${node}, move the original. ` +
             `Only if the original has not run since this copy was made: ${trust}`,
           'RUNNING_COPY',
         ),

@@ -273,6 +273,13 @@ export const WS: readonly Mutant[] = [
     'this.#refuse(peer, true);',
   ),
   kit(
+    'a-refused-copy-takes-peers',
+    'port: an original is never taken for a copy',
+    'frame-transport',
+    'this.#peers?.isClosed === true',
+    'this.#peers === undefined',
+  ),
+  kit(
     'a-copy-replaces-its-original',
     'port: an original that responds wins over a copy',
     'peer/copy-check',
