@@ -32,6 +32,8 @@ describe('a node with an archive that stops', function () {
     await lead?.();
     expect(group.isLeader).to.equal(true);
     const [late] = await Promise.allSettled([group.write(Buffer.from('b'))]);
+    // A client repeats the call at the next leader.
+    expect(late).to.have.nested.property('reason.retryable', true);
     archive.fault = undefined;
     await stopped;
     archive.fault = () => 'fail';
@@ -39,9 +41,7 @@ describe('a node with an archive that stops', function () {
     const members = { restored: 'ws://127.0.0.1:0' };
     const options = { groups: undefined, members, drill: true, restore: { from: archive } };
     const restored = await cluster.start('restored', options);
-    expect(textOf(await restored.group('main').read(new Uint8Array()))).to.equal(
-      late.status === 'fulfilled' ? 'ab' : 'a',
-    );
+    expect(textOf(await restored.group('main').read(new Uint8Array()))).to.equal('a');
   }
 
   it('acknowledges no write that its last upload lacks, if no other node can lead', async () => {

@@ -7,7 +7,6 @@ import { copyForCall } from '../../model/copy-for-call.js';
 import type { EntryDraft } from '../../model/entry-draft.js';
 import { EntryKind, MAX_WINDOW, type Proposal } from '../../model/entry.js';
 import {
-  ClosedError,
   ClusterVersionError,
   EntryTooLargeError,
   InternalError,
@@ -167,7 +166,7 @@ export class GroupWrites {
     }
     const refused = this.#refuseHere(payload);
     if (refused !== undefined) return refused;
-    if (!this.takesCommands) return new ClosedError('the node');
+    if (!this.takesCommands) return new UnavailableError('the leader is stopping', 'not_applied');
     const cached = session === 0 ? undefined : this.#cachedResult(session, sequence);
     if (cached instanceof RaftError) return cached;
     if (cached !== undefined) {
