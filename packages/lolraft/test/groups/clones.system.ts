@@ -71,6 +71,22 @@ describe('a clone on other ports, beside its original', () => {
     expect([await append(moved, 'main', 'B'), await append(moved, 'old', 'B')]).to.deep.equal(['AB', 'AB']);
   });
 
+  it('that advertises the address of its original calls no member before its refusal', async () => {
+    const [first, , third] = await original.startThree();
+    await votes(third, 'main');
+    await originals.stop('n3');
+    cpSync(originals.path('n3'), clones.path('n3'), { recursive: true });
+    await holds(await original.start('n3'), 'main', '');
+    clones.members = originals.members;
+    const listen = new URL(`${(await freeMembers(['n3']))['n3']}`).host;
+    await using outside = new RaftClient({ transport: new WsClientTransport(), endpoints: [`ws://${listen}`] });
+    const early = failure(outside.write(Buffer.from('early'), { timeout: 3_000 }));
+    const written = clone.start('n3', { listen }).then((copy) => append(copy, 'main', 'staging'));
+    expect((await failure(written)).code).to.equal('STORE_REFUSED');
+    expect((await early).outcome).to.equal('not_applied');
+    expect(await append(first, 'main', 'A')).to.equal('A');
+  });
+
   it('names no other member while no leader has reached it', async () => {
     const [, , third] = await original.startThree();
     await votes(third, 'main');

@@ -174,6 +174,7 @@ export class ShardRuntime implements AsyncDisposable {
    * has compared its address with the stored one, because its directory would lead the clients of a copy elsewhere.
    */
   servicesOf(host: RaftHost): readonly MountedService[] {
+    host.copyGuard.holdsCalls = true;
     if (host.note !== undefined) this.#endStart = host.copyGuard.refuse(startingError());
     return this.services;
   }

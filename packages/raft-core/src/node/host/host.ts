@@ -323,6 +323,7 @@ export class RaftHost {
     try {
       await this.#groups.load(stored);
       this.#mounts = new Mounts(typeof mounting === 'function' ? mounting(this) : mounting, this.#forwarder);
+      this.copyGuard.begin(this.#clock);
       await this.#transport.start(identity, this.#handlers());
       this.#isListening = true;
     } catch (error) {
@@ -453,6 +454,7 @@ export class RaftHost {
       services: this.#mounts.services,
       roleOf: (request) => neededRole(request, this.#mounts.services, this.#groups.running),
       onMessages: (from, envelopes) => {
+        this.copyGuard.onMessage();
         this.#liveness.recordActivity(from);
         for (const envelope of envelopes) this.#received(from, envelope);
       },
@@ -498,6 +500,7 @@ export class RaftHost {
       },
       onRefused: (reason, remote, details) => {
         const { kind, dialled } = details ?? {};
+        if (dialled !== undefined) this.copyGuard.onDialFailed(dialled);
         if (dialled !== undefined && kind === 'OUTDATED_BUILD') this.#outdatedPeers.set(dialled, reason);
         else if (dialled !== undefined) this.#outdatedPeers.delete(dialled);
         this.events.emit('connectionRefused', { reason, remote, ...details });
