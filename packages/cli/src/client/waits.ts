@@ -102,7 +102,7 @@ export function waitingFor({ answers, best }: Survey): string | undefined {
 }
 
 function nameOf({ id, address }: MemberStatus): string {
-  return `${id} (${address})`;
+  return address === '' ? id : `${id} (${address})`;
 }
 
 function describeError(endpoint: string, { message }: Error): string {

@@ -207,7 +207,12 @@ function majorityProblem(self: string | undefined, members: readonly Member[], f
   const lost = [...down, ...withoutData];
   const mayBeLost = lost.length > 0 && spareVoters(members, ({ id }) => !lost.includes(id)) < 0;
   const remedy = mayBeLost ? majorityRemedy(down, withoutData, flags) : byHand('solve the problems of the nodes');
-  return errorOf('noMajority', `${self ?? 'this command'} reaches no majority`, remedy, { detail });
+  // Members that were not asked may run, and have a leader.
+  const unasked = idsOf(({ endpoint }) => endpoint === '');
+  const first =
+    unasked.length === 0 ? '' : `name the addresses of ${unasked.join(', ')} as endpoints, if they run. Otherwise `;
+  const advice = first + remedy.advice;
+  return errorOf('noMajority', `${self ?? 'this command'} reaches no majority`, { ...remedy, advice }, { detail });
 }
 
 /**

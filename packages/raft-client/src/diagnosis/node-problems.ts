@@ -15,6 +15,7 @@ export const CONNECTION_ADVICE =
   '(docs/security.md). Otherwise check the network between the nodes';
 const NO_REPLICA =
   'look for a failed start in its log. Otherwise start it with this group among its groups, or call joinGroup there';
+const NAME_IT = 'if it runs, name its address in the endpoints. Otherwise start it';
 const DROP = 'drop it from the endpoints';
 
 export function groupFlag({ group }: NodeStatus): string {
@@ -161,15 +162,20 @@ function absenceProblem(node: SurveyedNode, best: NodeStatus | undefined, hasLea
     return { ...waitingErrorProblem(subject, remedy, error), subject, note: 'it runs without data' };
   }
   const detail = error && withAdvice(error);
+  if (endpoint === '')
+    return errorOf('down', `${id} is not reached`, byHand(NAME_IT), { detail, note: 'its address is unknown' });
+  const start = 'start it. If it exits or runs already, read its log, and check the network';
+  // The endpoint may belong to a member whose address is unknown.
+  if (id === endpoint && best?.membership.members.some(({ address }) => address === '') === true)
+    return errorOf('down', `${id} does not respond`, byHand(start), { detail, note: detail });
   if (best !== undefined && isOutside(id, best)) {
     // An endpoint may be a tunnel to a member.
     const text = `${id} does not respond, and is not a member${id === endpoint ? "'s address" : ''}`;
     // The directory of a host with several groups has the data of the others.
-    const start =
+    const join =
       best.group === DEFAULT_GROUP ? 'start it with an empty directory' : 'start it, and call joinGroup or addReplica';
-    return errorOf('notMember', text, byHand(`${DROP}, or ${start} to add it`), { detail, note: detail });
+    return errorOf('notMember', text, byHand(`${DROP}, or ${join} to add it`), { detail, note: detail });
   }
-  const start = 'start it. If it exits or runs already, read its log, and check the network';
   const remedy =
     best !== undefined && hasLeader
       ? byCommand(

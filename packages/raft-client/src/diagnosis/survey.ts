@@ -1,5 +1,5 @@
 import type { NodeId, NodeStatus } from '@lolraft/raft-core';
-import { RaftError, SlowDialError, SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
+import { RaftError, SlowDialError, SURVEY_TIMEOUT_MS, UnavailableError } from '@lolraft/raft-core/client/internal';
 import type { Offset } from '@lolraft/raft-core/internal';
 import { measureClock } from './clocks.js';
 
@@ -12,7 +12,7 @@ export interface StatusClient {
 export type NodeResponse =
   /** `clock` is the node's offset from the caller's clock. */
   | { readonly endpoint: string; readonly status: NodeStatus; readonly clock?: Offset }
-  /** `id` is undefined if no member has that address. */
+  /** `id` is undefined if no member has that address. `endpoint` is empty for a member whose address is unknown. */
   | { readonly endpoint: string; readonly id: NodeId | undefined; readonly error: RaftError };
 
 /** The status of every node of a group. */
@@ -47,7 +47,19 @@ export async function survey(client: StatusClient, endpoints: readonly string[],
   const others = await Promise.all([...found].map(([endpoint, id]) => requestStatus(client, endpoint, timeout, id)));
   const responses = deduplicate([...named, ...others]);
   const statuses = statusesOf(responses);
-  return { answers: responses.map((response) => withMemberId(response, statuses)), best: bestOf(statuses) };
+  const answers = responses.map((response) => withMemberId(response, statuses));
+  const best = bestOf(statuses);
+  return { answers: [...answers, ...withoutAddress(best, answers)], best };
+}
+
+/** A node gives no address of another member until a leader has reached it. Such members count as not reached. */
+function withoutAddress(best: NodeStatus | undefined, answers: readonly NodeResponse[]): NodeResponse[] {
+  if (best === undefined) return [];
+  const asked = new Set(answers.map((each) => ('status' in each ? each.status.id : each.id)));
+  const reason = `${best.id} gives no address of another member until a leader has reached it`;
+  return best.membership.members
+    .filter(({ id, address }) => address === '' && !asked.has(id))
+    .map(({ id }) => ({ endpoint: '', id, error: new UnavailableError(reason, 'not_applied') }));
 }
 
 export async function requestStatus(

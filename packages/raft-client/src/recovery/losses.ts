@@ -45,7 +45,8 @@ export function checkDeclared(
   const silent = [...new Set(used)].filter((id) => !responds(id) && !lost.includes(id));
   if (silent.length > 0)
     refuseRecovery(
-      `no response from ${silent.join(', ')}, which may have newer data: start each, or declare it lost too`,
+      `no response from ${silent.join(', ')}, which may have newer data. If one runs at a new address, ` +
+        'name that in the endpoints. Start each of the others, or declare it lost too',
     );
   // A survivor that lags does not know the members that were added since.
   for (const { id, peers } of hosts) {

@@ -164,8 +164,8 @@ export class ClusterInit {
       membership.members.some(({ store }) => store === node.store),
     );
     const created = own !== undefined || creator !== undefined;
-    if (!created)
-      await Promise.all(answers.flatMap((each) => ('error' in each ? this.#checkWaiting(each.endpoint, status) : [])));
+    const failed = answers.filter((each) => 'error' in each && each.endpoint !== '');
+    if (!created) await Promise.all(failed.map(({ endpoint }) => this.#checkWaiting(endpoint, status)));
     const restored = own?.restored ?? (creator === undefined ? lastIndex >= RESTORE_GAP : creator.restored !== '');
     this.#found({ clusterId, created, restored, leader, members: membership.members.map(({ id }) => id) }, status.id);
     this.#isMigrating = created && statuses.some(({ problems }) => problems?.some(({ kind }) => kind === 'migrating'));
