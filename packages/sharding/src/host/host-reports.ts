@@ -83,9 +83,18 @@ export class HostReports implements MapServiceDeps {
     return this.#transfers.observe(new ServiceView(map, reports));
   }
 
+  /** Without a majority, the map keeps the former address of this host. That must not show the host as down. */
+  async #reportsOf(map: ShardMap): Promise<Survey['reports']> {
+    const { host, groups } = this.#options.begun();
+    const reports = await survey(map, groups);
+    const own = reports[host.id];
+    const isMissed = own !== undefined && 'failure' in own && map.hosts[host.id]?.address !== host.address;
+    return isMissed ? { ...reports, [host.id]: await this.report() } : reports;
+  }
+
   /** Also works while the directory is unavailable, when it is needed most. */
   async #surveyHosts(): Promise<Survey> {
-    const { directory, groups, clock, note, conversion } = this.#options.begun();
+    const { directory, clock, note, conversion } = this.#options.begun();
     const wait = new AbortController();
     // A failure of the directory is no error here: the reports show it.
     const read = directory.read().catch(() => undefined);
@@ -93,10 +102,10 @@ export class HostReports implements MapServiceDeps {
     wait.abort();
     const map = current ?? (await this.known());
     if (current !== undefined || !note.hasSeenMap)
-      return { map, reports: await survey(map, groups), conversionProblem: conversion.problem };
+      return { map, reports: await this.#reportsOf(map), conversionProblem: conversion.problem };
     // The last inferred map may have hosts that only the leaders of other shards know.
     const completed = note.completeMap({ ...map, hosts: { ...directory.recent.hosts, ...map.hosts } });
-    const reports = await survey(completed, groups);
+    const reports = await this.#reportsOf(completed);
     // The epoch must not fall if a leader is gone, or clients would keep the previous inferred map.
     const epoch = Math.max(completed.epoch, directory.recent.epoch);
     const inferred = inferMap(map, new ServiceView({ ...completed, epoch }, reports));

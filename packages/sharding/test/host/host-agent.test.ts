@@ -36,6 +36,17 @@ describe('the record of a host in the map', function () {
     await hosts.untilMap('has the new address', (map) => map.hosts['h2']?.address === 'mem:h3');
   });
 
+  it('does not show a host as down that has moved without a majority', async () => {
+    await using hosts = new Hosts(['h1', 'h2', 'h3'], { policy: { automatic: false } });
+    await hosts.start();
+    await hosts.untilHealthy();
+    await hosts.stopAll();
+    Object.assign(hosts.world, { transport: hosts.world.transport.bind(hosts.world, 'h4') });
+    await hosts.start(['h1']);
+    const health = await hosts.done(hosts.node('h1').runtime.health());
+    expect(health.hosts.filter(({ problem }) => problem !== undefined).map(({ id }) => id)).to.eql(['h2', 'h3']);
+  });
+
   it('follows a host that returns empty at another address, which gets its votes and its learner back', async () => {
     await using hosts = new Hosts(['h1', 'h2', 'h3'], { policy: { automatic: false } });
     await hosts.start(['h1', 'h2', 'h3', 'h4']);
