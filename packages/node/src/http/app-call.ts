@@ -1,3 +1,4 @@
+import { withAdvice } from '@lolraft/raft-client/internal';
 import {
   type AccessRole,
   type ErrorCode,
@@ -62,6 +63,8 @@ const STATUS: Partial<Readonly<Record<ErrorCode, number>>> = {
   TOO_MANY_SESSIONS: 429,
   NOT_LEADER: 503,
   OVERLOADED: 503,
+  // Another node can serve the request.
+  STORE_REFUSED: 503,
   STORAGE_FULL: 507,
   DEADLINE_EXCEEDED: 504,
 };
@@ -145,7 +148,8 @@ function errorResponse<R extends AppRequest, A>(
   const appFailure = failureOf?.(error);
   if (appFailure !== undefined) return json(appFailure.status, appFailure.body);
   if (!(error instanceof RaftError)) throw error;
-  const { code, message, outcome } = error;
+  const { code, outcome } = error;
+  const message = withAdvice(error);
   // A closed object stays closed, but an HTTP client can reach another node, or this one after its restart.
   const retryable = error.retryable || code === 'CLOSED';
   if (error instanceof NotLeaderError) {
@@ -161,7 +165,7 @@ function errorResponse<R extends AppRequest, A>(
   return json(
     status,
     { code, message: isInternal ? 'an internal error: see the log of the node' : message, outcome, retryable },
-    status === 503 ? { 'retry-after': '1' } : {},
+    status === 503 && retryable ? { 'retry-after': '1' } : {},
   );
 }
 

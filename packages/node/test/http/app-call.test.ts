@@ -3,6 +3,7 @@ import {
   ClosedError,
   OverloadedError,
   PermissionDeniedError,
+  StoreRefusedError,
   UnavailableError,
 } from '@lolraft/raft-core';
 import { expect } from 'chai';
@@ -66,6 +67,14 @@ describe('a call of an app over HTTP', () => {
     const bug = new TypeError('a bug');
     const thrown = await handleAppCall(REQUEST, 'read', {}, () => Promise.reject(bug)).catch((error: unknown) => error);
     expect(thrown).to.equal(bug);
+  });
+
+  it('says why the node is refused, and asks for no retry there', async () => {
+    const error = new StoreRefusedError('n3 runs on a copy [RUNNING_COPY]');
+    const { status, headers, body } = await handleAppCall(REQUEST, 'write', {}, () => Promise.reject(error));
+    expect([status, headers['retry-after']]).to.deep.equal([503, undefined]);
+    expect(JSON.parse(body)).to.include({ code: 'STORE_REFUSED', retryable: false });
+    expect(JSON.parse(body).message).to.match(/^n3 runs on a copy\. To recover, run/);
   });
 
   it('asks for a retry while the node shuts down, and keeps the outcome', async () => {
