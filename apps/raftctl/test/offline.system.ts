@@ -602,7 +602,9 @@ for (const storage of STORAGE_NAMES)
 
         const refused = await ctl(...recoverArgs('n1', '--yes-i-know'));
         expect(refused.code).to.equal(1);
-        expect(refused.err.split('\n')[0]).to.match(/^!! First: stop every member/);
+        expect(refused.err).to.match(
+          /^!! To only read .* leave its cluster running.*\n!! To replace .*\n!! First: stop every member/,
+        );
         expect(refused.err)
           .to.match(new RegExp(`Remove no data directory, neither ${directory}`))
           .and.to.match(damage.refused);

@@ -26,6 +26,8 @@ interface RecoverFlags {
 }
 
 const warning = (directory: string): string[] => [
+  '!! To only read this directory, leave its cluster running, and give --members an address that no client uses.',
+  '!! To replace the cluster, all of the following applies.',
   '!! First: stop every member of the old cluster that still runs, and see that nothing starts it again.',
   `!! Remove no data directory, neither ${directory}, which is only read, nor that of any other member, damaged or`,
   '!! not, until the new cluster runs and has what you need: each may hold writes that no other has.',
