@@ -7,6 +7,7 @@ import { reportMigrations } from './report/report-migrations.js';
 import { operatorApp } from './sql/operator-sql.js';
 import type { SqliteDeclaration } from './sql/schema.js';
 import { fingerprintsOf } from './steps/fingerprint.js';
+import { trackInstalledDrizzle } from './sql/unrun-writes.js';
 import { isIndexOnly } from './steps/index-only.js';
 import { readSteps, runnableSteps } from './steps/read-steps.js';
 import { changesSince, explainChange } from './steps/versions.js';
@@ -65,7 +66,10 @@ export function sqlite(schema: unknown, wrap?: unknown): SqliteState<object> {
     changesSince: (previous) => changesSince(previous as SqliteDeclaration, database),
     operatorApp,
     importFile,
-    createEngine: (machine, options) => new SqliteEngine(machine, options),
+    createEngine: (machine, options) => {
+      trackInstalledDrizzle();
+      return new SqliteEngine(machine, options);
+    },
     openCopy,
     reportMigrations: (options) => reportMigrations(database, options),
   };

@@ -16,6 +16,11 @@ const SCHEMA = 'CREATE TABLE t (n INTEGER)';
 const t = sqliteTable('t', { n: integer() });
 const state = sqlite(SCHEMA, (db) => drizzle(db as never));
 const cte = (db: BetterSQLite3Database) => db.$with('c').as(db.select().from(t));
+const prepareInsert = (db: BetterSQLite3Database) =>
+  db
+    .insert(t)
+    .values({ n: sql.placeholder('n') })
+    .prepare();
 
 const FAULTS: Record<string, Work> = {
   insert: (db) => db.insert(t).values({ n: 2 }).onConflictDoNothing(),
@@ -24,6 +29,13 @@ const FAULTS: Record<string, Work> = {
   delete: (db) => db.delete(t),
   'delete after with': (db) => db.with(cte(db)).delete(t),
   'delete in a transaction': (db) => db.transaction((tx) => void tx.delete(t)),
+  prepare: (db) => db.delete(t).where(eq(t.n, 1)).prepare(),
+  'execute of a prepared write': (db) => db.delete(t).prepare().execute(),
+  'execute with placeholders': (db) => prepareInsert(db).execute({ n: 2 }),
+  'delete before a transaction that has failed': (db) => {
+    db.delete(t);
+    expect(() => db.transaction((tx) => tx.rollback())).to.throw('Rollback');
+  },
   'insert whose builder has run another': (db) => {
     const builder = db.insert(t);
     builder.values({ n: 2 });
@@ -36,7 +48,17 @@ const USES: Record<string, Work> = {
   get: (db) => db.insert(t).values({ n: 2 }).returning().get(),
   all: (db) => db.delete(t).returning().all(),
   values: (db) => db.insert(t).values({ n: 2 }).returning().values(),
-  prepare: (db) => db.delete(t).prepare(),
+  'run of a prepared write': (db) => db.delete(t).prepare().run(),
+  'all of a prepared write': (db) => db.delete(t).returning().prepare().all(),
+  'sync of execute': (db) => db.delete(t).prepare().execute().sync(),
+  'a prepared write that lacks its values': prepareInsert,
+  'a placeholder in a condition': (db) =>
+    db
+      .delete(t)
+      .where(eq(t.n, sql.placeholder('n')))
+      .prepare(),
+  'execute of a prepared read': (db) => db.select().from(t).prepare().execute(),
+  'a write that has failed': (db) => expect(() => db.update(t).set({ n: sql`missing` }).run()).to.throw(),
   toSQL: (db) => db.delete(t).toSQL(),
   'a CTE': (db) => db.$with('gone').as(db.delete(t).returning() as never),
   'db.run': (db) => db.run(db.delete(t)),
@@ -84,6 +106,47 @@ describe('a write of Drizzle', () => {
     });
     await using cluster = await testCluster(app, { sqlite: BINDING, timeout: 60_000 });
     expect(await failure(cluster.commands.go())).to.include('delete was built, but has not run: add run()');
+  });
+
+  it('runs at once with db.run, and has no batch', async () => {
+    const work: Work = (db) => [db.run(sql`UPDATE t SET n = 2`), expect(db).not.to.have.property('batch')];
+    await using test = new TestReplica(appOf(work), 'memory');
+    expect(await test.batch(['go', undefined], ['rows', undefined])).to.deep.equal([undefined, [{ n: 2 }]]);
+  });
+
+  it('may be prepared once, and kept for later commands', async () => {
+    let insert: ReturnType<typeof prepareInsert> | undefined;
+    const app = defineApp({
+      name: 'a',
+      state: sqlite(SCHEMA, (client) => {
+        const db = drizzle({ client });
+        return { db, clear: db.delete(t).prepare() };
+      }),
+      commands: {
+        prepare: ({ db }) => void (insert ??= prepareInsert(db)),
+        add: () => insert?.run({ n: 1 }).changes,
+        forget: ({ clear }) => void clear.execute(),
+        clear: ({ clear }) => clear.run().changes,
+      },
+    });
+    await using test = new TestReplica(app, 'memory');
+    const calls = ['prepare', 'add', 'forget', 'clear'].map((name) => [name, undefined] as const);
+    expect(await test.batch(...calls)).to.deep.equal([undefined, 1, 'ASYNC_FUNCTION', 1]);
+  });
+
+  it('is free on another database, also within a command', async () => {
+    const own = drizzle(':memory:');
+    await using test = new TestReplica(
+      appOf(() => own.delete(t)),
+      'memory',
+    );
+    using _ = { [Symbol.dispose]: () => void (own.$client as { close(): unknown }).close() };
+    own.run(SCHEMA);
+    const later = own.insert(t).values({ n: 5 });
+    expect(await test.batch(['go', undefined])).to.deep.equal([undefined]);
+    later.run();
+    expect(own.select().from(t).all()).to.deep.equal([{ n: 5 }]);
+    expect('$client' in {}).to.equal(false);
   });
 
   it('keeps its outcome in a log of calls', async () => {

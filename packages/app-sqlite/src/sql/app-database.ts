@@ -32,7 +32,7 @@ export interface Call {
   readonly recording: Recording | undefined;
   /** Set for a command of a log of calls. */
   readonly size?: RecordingSize | undefined;
-  /** The kind of each write of Drizzle that has not run, if the call tracks them. See `unrun-writes.ts`. */
+  /** The problem of each write of Drizzle that has not run, if the call tracks them. See `unrun-writes.ts`. */
   readonly unrunWrites?: Map<unknown, string> | undefined;
   /** A failure of this node, or an `AppError` that has ended the transaction. It counts even if the app catches it. */
   failure?: Error;
@@ -151,10 +151,13 @@ export class AppDatabase implements Database {
       control('SAVEPOINT _lol_part');
       const { rowDigest } = this.#current;
       const undoTasks = running?.call.environment.savepoint?.();
+      const writes = running?.call.unrunWrites;
+      const earlierWrites = new Set(writes?.keys());
       try {
         return synchronous(work(...parameters), 'the function', 'of a transaction');
       } catch (error) {
         undoTasks?.();
+        for (const write of writes?.keys() ?? []) if (!earlierWrites.has(write)) writes?.delete(write);
         this.#current.rowDigest = rowDigest;
         control('ROLLBACK TO _lol_part');
         throw error;

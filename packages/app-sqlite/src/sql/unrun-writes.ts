@@ -1,94 +1,142 @@
 // Drizzle builds a write without the database, and runs it only at `run()`. So a forgotten `run()` would commit half of
 // a command. The rules:
 //
-// 1. A write is built once it could run: by `delete`, by `set` of an update, and by `values` or `select` of an insert.
+// 1. A write is built once it lacks nothing to run: by `delete`, `set` of an update, `values` or `select` of an insert,
+//    `prepare` of one without placeholders, and `execute` of a prepared one.
 // 2. It is used once the app runs it, prepares it, or takes its SQL. A `transaction` that throws discards its writes.
 // 3. A command at the leader, or a trial of `migrate`, fails if a write is unused at its end. The entries of a log of
 //    calls never do, because their outcomes must not change.
+// 4. Other databases do not count. A logger may have one, and await its writes.
 //
-// Only public methods are wrapped, on the objects that the app gets. Drizzle is not imported.
+// Public methods are wrapped on Drizzle's classes, so it does not matter where the app keeps a database. Each class is
+// found by the first object that a wrapped method returns. Outside of such calls, the wrappers change no outcome.
 import { bugError } from '@lolraft/app/internal';
-import { type Call, runningCall } from './app-database.js';
+import { AppDatabase, type Call, runningCall } from './app-database.js';
+import { findingDatabases, installedPrototype } from './find-drizzle.js';
 
-type Method = (...parameters: unknown[]) => unknown;
+type Method = (this: object, ...parameters: unknown[]) => object;
 
-const DATABASE_METHODS = ['insert', 'update', 'delete', 'with', '$with', 'transaction'];
-/** A CTE and `db.run(write)` call `getSQL`. */
-const USES = ['run', 'get', 'all', 'values', 'prepare', 'toSQL', 'getSQL'];
+interface Prepared {
+  getQuery(): { readonly params: readonly unknown[] };
+}
 
-/** Tracks the writes of `state` if it is a database of Drizzle, and those of its properties that are. */
-export function trackWrites<T extends object>(state: T): T {
-  // A getter is the app's code, which must not run here.
-  const properties = Object.values(Object.getOwnPropertyDescriptors(state)).map(({ value }): unknown => value);
-  for (const database of [state, ...properties].filter(isDrizzle)) trackDatabase(database);
-  return state;
+const wrappedPrototypes = new WeakSet<object>();
+/** The databases that an app's state has made, and each step from one of the app's databases to a write. */
+const tracked = new WeakSet<object>();
+
+/** Call it outside of the app's calls, because it may load Drizzle. */
+export function trackInstalledDrizzle(): void {
+  const prototype = installedPrototype();
+  if (prototype !== undefined) trackDatabases(prototype);
+}
+
+/** Runs the function that makes an app's state, and tracks each copy of Drizzle that it uses. */
+export function trackDrizzleOf<T>(makeState: () => T): T {
+  return findingDatabases(makeState, (database, prototype) => {
+    tracked.add(database);
+    trackDatabases(prototype);
+  });
 }
 
 /** @throws {AppError} by rule 3. */
 export function checkWritesHaveRun({ unrunWrites }: Call): void {
-  for (const kind of unrunWrites?.values() ?? [])
-    throw bugError(
-      'ASYNC_FUNCTION',
-      `Drizzle's ${kind} was built, but has not run: add run(), or build it only where it runs`,
-    );
+  for (const problem of unrunWrites?.values() ?? []) throw bugError('ASYNC_FUNCTION', `Drizzle's ${problem}`);
 }
 
-function isDrizzle(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && DATABASE_METHODS.every((name) => name in value);
-}
-
-function trackDatabase(database: unknown): void {
-  trackBuilders(database);
-  afterCall(database, 'with', trackBuilders);
-  wrapMethod(database, 'transaction', (transaction, [work, ...others]) => {
-    const writes = runningCall()?.unrunWrites;
-    if (writes === undefined) return transaction(work, ...others);
-    const earlier = new Set(writes.keys());
-    const tracked = (tx: unknown): unknown => {
-      trackDatabase(tx);
-      return (work as Method)(tx);
-    };
-    try {
-      return transaction(tracked, ...others);
-    } catch (error) {
-      for (const write of writes.keys()) if (!earlier.has(write)) writes.delete(write);
-      throw error;
-    }
+function trackDatabases(prototype: object): void {
+  once(prototype, () => {
+    trackBuilders(prototype);
+    // This result has no class.
+    afterCall(prototype, 'with', trackBuilders);
   });
 }
 
-function trackBuilders(source: unknown): void {
-  afterCall(source, 'insert', (builder) => {
-    for (const name of ['values', 'select']) afterCall(builder, name, (write) => track(write, 'insert'));
-  });
-  afterCall(source, 'update', (builder) => afterCall(builder, 'set', (write) => track(write, 'update')));
-  afterCall(source, 'delete', (write) => track(write, 'delete'));
+function trackBuilders(source: object): void {
+  afterCall(source, 'insert', (builder) =>
+    onceForClass(builder, (prototype) => {
+      for (const name of ['values', 'select']) afterCall(prototype, name, (write) => trackWrite(write, 'insert'));
+    }),
+  );
+  afterCall(source, 'update', (builder) =>
+    onceForClass(builder, (prototype) => afterCall(prototype, 'set', (write) => trackWrite(write, 'update'))),
+  );
+  afterCall(source, 'delete', (write) => trackWrite(write, 'delete'));
 }
 
 /** The other methods of a write, such as `where`, return the same object. */
-function track(write: unknown, kind: string): void {
-  const writes = runningCall()?.unrunWrites;
-  if (writes === undefined) return;
-  writes.set(write, kind);
-  for (const name of USES)
-    wrapMethod(write, name, (use, parameters) => {
-      writes.delete(write);
-      return use(...parameters);
+function trackWrite(write: object, kind: string): void {
+  expectUse(write, `${kind} was built, but has not run: add run(), or build it only where it runs`);
+  onceForClass(write, (prototype) => {
+    // Every use needs the SQL. A write's own `execute` runs it in a promise, so the rules for promises apply to that.
+    usedBy(prototype, ['getSQL']);
+    afterCall(prototype, 'prepare', (prepared) => trackPrepared(prepared as Prepared, kind));
+  });
+}
+
+function trackPrepared(prepared: Prepared, kind: string): void {
+  if (!prepared.getQuery().params.some(isPlaceholder))
+    expectUse(prepared, `${kind} was prepared, but has not run: add run(), or prepare it in the function of sqlite()`);
+  onceForClass(prepared, (prototype) => {
+    usedBy(prototype, ['run', 'get', 'all', 'values', 'execute']);
+    afterCall(prototype, 'execute', (result) => {
+      expectUse(result, 'execute() of a prepared write has not run it: use run() in its place');
+      onceForClass(result, (lazy) => usedBy(lazy, ['sync', 'execute']));
+    });
+  });
+}
+
+/** All other parameters are plain values by now. */
+function isPlaceholder(parameter: unknown): boolean {
+  return typeof parameter === 'object' && parameter !== null && 'getSQL' in parameter;
+}
+
+function expectUse(write: object, problem: string): void {
+  runningCall()?.unrunWrites?.set(write, problem);
+}
+
+/** A use that throws counts too, because the app gets its error. */
+function usedBy(prototype: object, names: readonly string[]): void {
+  for (const name of names)
+    wrapMethod(prototype, name, (method, write, parameters) => {
+      runningCall()?.unrunWrites?.delete(write);
+      return method.apply(write, parameters);
     });
 }
 
-function afterCall(target: unknown, name: string, onResult: (result: unknown) => void): void {
-  wrapMethod(target, name, (method, parameters) => {
-    const result = method(...parameters);
+/** Rule 4. Only a transaction has `rollback`, and it does not show its client. */
+function isTracked(object: { $client?: unknown }): boolean {
+  return tracked.has(object) || object.$client instanceof AppDatabase || 'rollback' in object;
+}
+
+function afterCall(target: object, name: string, onResult: (result: object) => void): void {
+  wrapMethod(target, name, (method, receiver, parameters) => {
+    const result = method.apply(receiver, parameters);
+    if (!isTracked(receiver)) return result;
+    tracked.add(result);
     onResult(result);
     return result;
   });
 }
 
-function wrapMethod(target: unknown, name: string, wrapper: (method: Method, parameters: unknown[]) => unknown): void {
-  const method: unknown = Reflect.get(target as object, name);
+function wrapMethod(
+  target: object,
+  name: string,
+  wrapper: (method: Method, receiver: object, parameters: unknown[]) => object,
+): void {
+  const method: unknown = Reflect.get(target, name);
   if (typeof method !== 'function') return;
-  Reflect.set(target as object, name, function (this: unknown, ...parameters: unknown[]) {
-    return wrapper((method as Method).bind(this), parameters);
-  });
+  const value: Method = function (...parameters) {
+    return wrapper(method as Method, this, parameters);
+  };
+  Object.defineProperty(target, name, { value, configurable: true, writable: true });
+}
+
+function onceForClass(instance: object, wrap: (prototype: object) => void): void {
+  once(Object.getPrototypeOf(instance) as object, wrap);
+}
+
+function once(prototype: object, wrap: (prototype: object) => void): void {
+  if (wrappedPrototypes.has(prototype)) return;
+  wrappedPrototypes.add(prototype);
+  wrap(prototype);
 }

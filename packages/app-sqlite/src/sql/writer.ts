@@ -21,7 +21,7 @@ import { runDeclared } from './run-migrations.js';
 import { declarationOf, indexedFunctions, objectsOf, type TableInfo, tablesOf } from './schema.js';
 import { hasWord, quoteName } from './tokens.js';
 import { type TableFilter, TouchedTables } from './touched-tables.js';
-import { checkWritesHaveRun, trackWrites } from './unrun-writes.js';
+import { checkWritesHaveRun, trackDrizzleOf } from './unrun-writes.js';
 import { Recording, RecordingSize } from './recording.js';
 import { type RecordedCommand, type RecordedMigrations, Replay, replayMigrations, type Step } from './replay.js';
 
@@ -309,7 +309,8 @@ export class Writer {
 
   /** The first argument of the app's functions. */
   stateOf(app: DeclaredApp): object {
-    const state = this.#states.get(app) ?? trackWrites(declarationOf(app).wrap?.(this.#database) ?? this.#database);
+    const { wrap } = declarationOf(app);
+    const state = this.#states.get(app) ?? (wrap && trackDrizzleOf(() => wrap(this.#database))) ?? this.#database;
     this.#states.set(app, state);
     return state;
   }

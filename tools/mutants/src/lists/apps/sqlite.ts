@@ -16,8 +16,8 @@ export const SQLITE: readonly Mutant[] = [
     'sqlite-a-write-that-has-not-run-is-acknowledged',
     'a command is atomic',
     'sql/unrun-writes',
-    'writes.set(write, kind);',
-    'void kind;',
+    'runningCall()?.unrunWrites?.set(write, problem);',
+    'void [write, problem];',
   ),
   one(
     'sqlite-a-failure-without-a-savepoint-stays',
