@@ -22,6 +22,8 @@ export class Findings {
   readonly warnings = new Set<string>();
   /** By table: the properties that rows have lost against rule 2, up to one more than `MAX_LISTED`. */
   readonly lost = new Map<string, Set<string>>();
+  /** Set if a row has lost them to a primitive. That is rarely intended, so `drops` would be bad advice. */
+  primitive: { readonly table: string; readonly kind: string } | undefined;
 }
 
 /** A row may be a dictionary, with any number of properties. */
@@ -80,8 +82,9 @@ export function checkedRowFunction(
   { rows = {}, drops = [] }: NamedMigration,
   table: string,
   tree: RowTree,
-  { lost }: Findings,
+  findings: Findings,
 ): RowFunction {
+  const { lost } = findings;
   const change = rows[table] as RowFunction;
   const dropped = new Set(drops);
   const isUnchanged = (row: unknown, key: Key): boolean => {
@@ -104,6 +107,7 @@ export function checkedRowFunction(
       );
     for (const name of oldNames) {
       if (has(result, name) || dropped.has(`${table}.${name}`) || dropped.has(`${table}.*`)) continue;
+      if (!isObject(result)) findings.primitive ??= { table, kind: result === null ? 'null' : `a ${typeof result}` };
       const names = lost.get(table) ?? new Set();
       if (names.size <= MAX_LISTED && !(has(row, name) && holdsRow())) lost.set(table, names.add(name));
     }
@@ -112,7 +116,12 @@ export function checkedRowFunction(
 }
 
 /** Why a migration that has run on all rows breaks rule 2. */
-export function lossOf({ drops = [] }: NamedMigration, { lost }: Findings): string | undefined {
+export function lossOf({ drops = [] }: NamedMigration, { lost, primitive }: Findings): string | undefined {
+  if (primitive !== undefined)
+    return (
+      `the function for ${primitive.table} returned ${primitive.kind}, which would replace the row: ` +
+      'return the new row, as in (row) => ({ ...row }). To delete rows, write a migration that is a function'
+    );
   const paths = [...lost].flatMap(([table, names]) =>
     (names.size > MAX_LISTED ? ['*'] : [...names].sort()).map((name) => `${table}.${name}`),
   );

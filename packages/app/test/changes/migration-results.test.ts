@@ -164,6 +164,12 @@ describe('the result of a row function', () => {
     'return the new row',
   );
 
+  for (const [kind, result] of Object.entries({ null: null, 'a string': 'anna', 'a boolean': false }))
+    it(`is not told to add drops if it is ${kind}`, () => {
+      const { message } = thrown(() => migrate({ rows: { users: () => result } }));
+      expect(message).to.include(`users returned ${kind}`).and.include('To delete rows').and.not.include('drops');
+    });
+
   it('may lose only what drops names', () => {
     const rows = { users: ({ name, at: _, tags: __, ...rest }: Row) => ({ ...rest, label: name }) };
     const some = ['users.name'];
