@@ -201,6 +201,16 @@ describe('an idempotency key', () => {
     expect([...machine.tasks.byId.values()].map(({ key, id }) => key + id)).to.deep.equal(['full=b', 'other=a']);
   });
 
+  it('names ttl in a refusal only if the app sets it', () => {
+    const refusal = (options: IdempotencyOptions): string => {
+      const log = new TestLog(counter({ ...options, maxBytes: 300 }));
+      for (const key of ['a', 'b', 'c']) call(log, key);
+      return thrown(() => call(log, 'd')).message;
+    };
+    expect(refusal({})).to.include('an hour old, or raise that').and.not.include('ttl');
+    expect(refusal({ ttl: 1_000 })).to.include('lower idempotency.ttl');
+  });
+
   it('is refused if the memory is full, and no key is forgotten for it', () => {
     const log = new TestLog(counter({ ttl: 1_000, maxBytes: 300 }));
     for (const key of ['a', 'b', 'c']) call(log, key);

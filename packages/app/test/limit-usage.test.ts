@@ -36,6 +36,7 @@ describe('the usage of limits', () => {
     };
     expect(fill).to.throw().with.property('appCode', 'TOO_MANY_KEYS');
     expect(problems(log)).to.deep.equal(['idempotency full']);
+    expect(JSON.stringify(limitStatuses(log.replica.report()))).not.to.include('ttl');
     log.date += TTL;
     expect(used()).to.equal(0);
     log.date -= 1;

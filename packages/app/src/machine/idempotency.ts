@@ -96,8 +96,8 @@ export function freeSpace(
     if (!isFull() && mayStay(oldest)) break;
     tasks.delete(oldest.key, oldest.id);
   }
-  if (isFull()) return tooManyKeys('have reached idempotency.maxBytes of the app', 'raise that');
-  return isKeyFull() ? tooManyKeys('of this shard key take 256 KiB', 'use more shard keys') : undefined;
+  if (isFull()) return tooManyKeys('have reached idempotency.maxBytes of the app', 'raise that', info);
+  return isKeyFull() ? tooManyKeys('of this shard key take 256 KiB', 'use more shard keys', info) : undefined;
 }
 
 /** The expired results of a shard key, the oldest first. */
@@ -108,11 +108,10 @@ function expiredOf({ meta, tasks }: Pick<Contents, 'meta' | 'tasks'>, key: strin
     .sort((a, b) => a.expires - b.expires);
 }
 
-function tooManyKeys(problem: string, advice: string): AppError {
-  return new AppError(
-    'TOO_MANY_KEYS',
-    `the idempotency keys ${problem}: retry when some have expired, lower idempotency.ttl, or ${advice}`,
-  );
+function tooManyKeys(problem: string, advice: string, { spareKeys }: CommandInfo): AppError {
+  // Only an app without a `ttl` has spare keys.
+  const when = spareKeys === undefined ? 'have expired, lower idempotency.ttl' : 'are an hour old';
+  return new AppError('TOO_MANY_KEYS', `the idempotency keys ${problem}: retry when some ${when}, or ${advice}`);
 }
 
 /** Call it before the command commits. @throws {AppError} `INVALID_VALUE` */

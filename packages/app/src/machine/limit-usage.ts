@@ -16,16 +16,12 @@ const FULL_FRACTION = 0.99;
 
 const FINER_KEYS = 'use more shard keys';
 const LIMITS: Readonly<Record<LimitName, readonly [subject: string, code: string, advice: string]>> = {
-  idempotency: ['the idempotency keys', 'TOO_MANY_KEYS', 'raise idempotency.maxBytes, or lower idempotency.ttl'],
+  idempotency: ['the idempotency keys', 'TOO_MANY_KEYS', 'raise idempotency.maxBytes'],
   fields: ['the fields outside of tables', 'INVALID_VALUE', 'move data into the rows of a Table'],
   field: ['the data of one field', 'INVALID_VALUE', 'move it into the rows of a Table'],
   shardKeyRows: ['the rows of one shard key', 'KEY_TOO_LARGE', `delete rows, or ${FINER_KEYS}`],
   shardKeyTasks: ['the tasks of one shard key', 'KEY_TOO_LARGE', `drop failed tasks, or ${FINER_KEYS}`],
-  shardKeyIdempotency: [
-    'the idempotency keys of one shard key',
-    'TOO_MANY_KEYS',
-    `lower idempotency.ttl, or ${FINER_KEYS}`,
-  ],
+  shardKeyIdempotency: ['the idempotency keys of one shard key', 'TOO_MANY_KEYS', FINER_KEYS],
 };
 
 export function sizeUsage(used: number, limit: number): Usage {
