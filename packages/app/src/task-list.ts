@@ -46,6 +46,8 @@ export interface TaskPage {
   readonly tasks: TaskInfo[];
   /** Pass it as `after` for the next page. Undefined on the last page. */
   readonly next: string | undefined;
+  /** Set if inputs and errors are hidden, because the caller has only the role `read`. */
+  readonly isBrief?: true;
 }
 
 /** A task as a node sends it. Its input stays encoded, so that the value limits apply to each input separately. */
@@ -53,7 +55,7 @@ export interface EncodedTask extends TaskPosition, Omit<TaskInfo, 'key' | 'due' 
   readonly input: string;
 }
 
-export interface EncodedPage {
+export interface EncodedPage extends Pick<TaskPage, 'isBrief'> {
   readonly tasks: readonly EncodedTask[];
   readonly hasMore: boolean;
 }
@@ -109,5 +111,9 @@ function positionOf(cursor: string): TaskPosition {
 export function mergePages(pages: readonly EncodedPage[], limit: number): EncodedPage {
   const [end] = pages.flatMap(({ tasks, hasMore }) => (hasMore ? tasks.slice(-1) : [])).sort(byDueDate);
   const all = pages.flatMap(({ tasks }) => tasks).filter((task) => end === undefined || byDueDate(task, end) <= 0);
-  return { tasks: all.sort(byDueDate).slice(0, limit), hasMore: end !== undefined || all.length > limit };
+  return {
+    tasks: all.sort(byDueDate).slice(0, limit),
+    hasMore: end !== undefined || all.length > limit,
+    ...(pages.some(({ isBrief }) => isBrief) && { isBrief: true }),
+  };
 }

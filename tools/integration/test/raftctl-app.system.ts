@@ -265,6 +265,9 @@ describe('raftctl app', function () {
 
     expect(await ok(...as('write'), 'command', 'pay', '-5')).to.equal('1\n');
     expect(await json(...as('read'), 'query', 'payments')).to.deep.equal([{ cents: -5 }]);
+    expect((await raftctl([...as('read'), 'tasks'])).err).to.include('inputs and errors are hidden');
+    expect(await json(...as('read'), 'tasks')).to.include({ isBrief: true });
+    expect((await raftctl([...as('write'), 'tasks'])).err).not.to.include('hidden');
     expect(await ok(...as('read'), 'status'))
       .to.match(/^payments +1$/m)
       .and.to.include('FORGED');

@@ -39,8 +39,8 @@ export class TaskCalls<O> {
 
   async list(query: TaskQuery = {}, options?: O): Promise<TaskPage> {
     checkOptionNames('tasks', query, { ...FILTER, limit: true, after: true }, { only: true });
-    const { tasks, next } = await this.#page(query, options);
-    return { tasks: tasks.map(decodeTask), next };
+    const { tasks, next, isBrief } = await this.#page(query, options);
+    return { tasks: tasks.map(decodeTask), next, ...(isBrief && { isBrief }) };
   }
 
   async retry(which: string | TaskFilter, options?: O): Promise<number | undefined> {

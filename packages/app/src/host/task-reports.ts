@@ -22,6 +22,7 @@ const stateOf = ({ queue }: TaskList): EncodedTask['state'] => (queue === FAILED
 /** @throws {InvalidArgumentError} */
 export function listTasks(tasks: Tasks, query: TaskQuery, { selects, isBrief = false }: View = {}): EncodedPage {
   const { limit, after } = checkTaskQuery(query);
+  const mark = isBrief ? { isBrief } : {};
   const lists = tasks.lists().filter((list) => {
     const { kind = list.kind, name = list.name, state = stateOf(list) } = query;
     return kind === list.kind && name === list.name && state === stateOf(list);
@@ -31,7 +32,7 @@ export function listTasks(tasks: Tasks, query: TaskQuery, { selects, isBrief = f
   for (const task of merged(lists, after)) {
     if (selects?.(task) === false || (after !== undefined && byDueDate(task, after) === 0)) continue;
     if (query.orderingKey !== undefined && task.orderingKey !== String(query.orderingKey)) continue;
-    if (page.length === limit || length >= MAX_PAGE_LENGTH) return { tasks: page, hasMore: true };
+    if (page.length === limit || length >= MAX_PAGE_LENGTH) return { tasks: page, hasMore: true, ...mark };
     const { id, key, kind, name, due, sequence, attempts, orderingKey } = task;
     // The input of a cron run is its date.
     const input = isBrief && kind !== 'cron' ? '' : task.input;
@@ -45,7 +46,7 @@ export function listTasks(tasks: Tasks, query: TaskQuery, { selects, isBrief = f
     });
     length += input.length + error.length;
   }
-  return { tasks: page, hasMore: false };
+  return { tasks: page, hasMore: false, ...mark };
 }
 
 export function listFailures(tasks: Tasks, view: View = {}): EncodedFailure[] {

@@ -42,5 +42,6 @@ describe('the role read', () => {
       const seen = [...(await reader.tasks()).tasks, ...(await reader.failures())];
       expect(seen.map(({ name }) => name)).to.deep.equal(['send', 'send']);
       expect(JSON.stringify(seen)).not.to.include('secret');
+      expect([(await reader.tasks()).isBrief, (await node.tasks()).isBrief]).to.deep.equal([true, undefined]);
     }).timeout(60_000);
 });

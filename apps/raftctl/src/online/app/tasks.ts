@@ -28,18 +28,21 @@ export async function list(
   const limit = parseLimit(options.limit);
   const tasks: TaskInfo[] = [];
   let next = options.after;
+  let isBrief: true | undefined;
   // A response may have fewer tasks than were requested.
   do {
     const query = { ...filterOf(options), limit: Math.min(limit - tasks.length, MAX_PAGE), after: next };
     const page = await app.client.tasks(query);
     tasks.push(...page.tasks);
     ({ next } = page);
+    isBrief ??= page.isBrief;
   } while (next !== undefined && tasks.length < limit);
   const header = ['KEY', 'KIND', 'NAME', 'STATE', 'ORDERING KEY', 'DUE', 'ATTEMPTS', 'INPUT', 'ERROR'];
   call.show(
     () => (tasks.length === 0 ? 'no tasks' : table([header, ...tasks.map(row)])),
-    () => ({ tasks: tasks.map((task) => ({ ...task, input: inputOf(task) })), next }),
+    () => ({ tasks: tasks.map((task) => ({ ...task, input: inputOf(task) })), next, isBrief }),
   );
+  if (isBrief && !call.json) call.terminal.note('raftctl: inputs and errors are hidden: they need the role write');
   if (next !== undefined && !call.json) call.terminal.note(`raftctl: for more, add --after ${next}`);
   return EXIT.ok;
 }
