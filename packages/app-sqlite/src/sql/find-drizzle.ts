@@ -3,6 +3,7 @@
 //
 // 1. The databases that the function of `sqlite` makes, wherever it keeps them. This also works in a bundle.
 // 2. The installed package, for an app that calls `drizzle` only later.
+import { existsSync } from 'node:fs';
 import { nodeRequire, resolveInstalled } from '../installed.js';
 
 /** The name of the class in Drizzle 0.x, and in 1.0. */
@@ -41,6 +42,7 @@ export function installedPrototype(): object | undefined {
     throw error;
   }
   const load = nodeRequire();
-  const core = load(file in load.cache ? file : file.replace(/\.cjs$/, '.js')) as Core;
+  const esModule = file.replace(/\.cjs$/, '.js');
+  const core = load(file in load.cache || !existsSync(esModule) ? file : esModule) as Core;
   return (core.BaseSQLiteDatabase ?? core.SQLiteAsyncDatabase)?.prototype;
 }
