@@ -70,8 +70,11 @@ describe('a write of Drizzle that has not run', () => {
         await expectFailure(file);
       });
 
-  it('fails its command in a minified bundle, with Drizzle in a closure', async () => {
-    writeFileSync(path.join(folder, 'main.mjs'), programOf(PLACES['a closure'], false));
+  it('fails its command in a minified bundle, with Drizzle in a property of the state', async () => {
+    writeFileSync(
+      path.join(folder, 'main.mjs'),
+      programOf(['(client) => ({ db: drizzle({ client }) })', 'state.db'], false),
+    );
     const options = ['--bundle', '--minify', '--platform=node', '--outfile=bundle.cjs'];
     const external = ['lolraft', '@lolraft/*', 'better-sqlite3'].map((name) => `--external:${name}`);
     await run(path.join(ROOT, 'node_modules/.bin/esbuild'), ['main.mjs', ...options, ...external], { cwd: folder });

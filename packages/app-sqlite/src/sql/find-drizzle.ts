@@ -1,35 +1,24 @@
 // Finds the class of Drizzle's databases. An import would not do: Drizzle is optional, and its ES module, its CommonJS
 // module and each bundle have a class of their own. So there are two sources:
 //
-// 1. The databases that the function of `sqlite` makes, wherever it keeps them. This also works in a bundle.
-// 2. The installed package, for an app that calls `drizzle` only later.
+// 1. The state and its properties. This also works in a bundle.
+// 2. The installed package, for an app that keeps its database elsewhere, or makes it in a command.
 import { existsSync } from 'node:fs';
 import { nodeRequire, resolveInstalled } from '../installed.js';
 
 /** The name of the class in Drizzle 0.x, and in 1.0. */
 type Core = Partial<Record<'BaseSQLiteDatabase' | 'SQLiteAsyncDatabase', { readonly prototype: object }>>;
 
-/**
- * Source 1. `drizzle` tells its client nothing, but assigns it to the public `$client` of the new database. So a setter
- * that all objects inherit sees that database. It exists only during `work`, which is synchronous.
- */
-export function findingDatabases<T>(work: () => T, onDatabase: (database: object, prototype: object) => void): T {
-  Reflect.defineProperty(Object.prototype, '$client', {
-    configurable: true,
-    set(this: object, value: unknown) {
-      Object.defineProperty(this, '$client', { value, configurable: true, enumerable: true, writable: true });
-      if (!('$with' in this)) return;
-      // Transactions share this base class.
-      let base = Reflect.getPrototypeOf(this);
-      while (base !== null && !Object.hasOwn(base, 'insert')) base = Reflect.getPrototypeOf(base);
-      if (base !== null) onDatabase(this, base);
-    },
+/** Source 1: each database, with the prototype of the base class that its transactions share. */
+export function databasesIn(state: object): [database: object, prototype: object][] {
+  // A getter is the app's code, which must not run here.
+  const properties = Object.values(Object.getOwnPropertyDescriptors(state)).map(({ value }): unknown => value);
+  return [state, ...properties].flatMap((value) => {
+    if (typeof value !== 'object' || value === null || !('$with' in value)) return [];
+    let base = Reflect.getPrototypeOf(value);
+    while (base !== null && !Object.hasOwn(base, 'insert')) base = Reflect.getPrototypeOf(base);
+    return base === null ? [] : [[value, base]];
   });
-  try {
-    return work();
-  } finally {
-    Reflect.deleteProperty(Object.prototype, '$client');
-  }
 }
 
 /** Source 2: the CommonJS module if the program has loaded that, and otherwise the ES module beside it. */

@@ -12,7 +12,7 @@
 // found by the first object that a wrapped method returns. Outside of such calls, the wrappers change no outcome.
 import { bugError } from '@lolraft/app/internal';
 import { AppDatabase, type Call, runningCall } from './app-database.js';
-import { findingDatabases, installedPrototype } from './find-drizzle.js';
+import { databasesIn, installedPrototype } from './find-drizzle.js';
 
 type Method = (this: object, ...parameters: unknown[]) => object;
 
@@ -21,7 +21,7 @@ interface Prepared {
 }
 
 const wrappedPrototypes = new WeakSet<object>();
-/** The databases that an app's state has made, and each step from one of the app's databases to a write. */
+/** The databases in an app's state, and each step from one of the app's databases to a write. */
 const tracked = new WeakSet<object>();
 
 /** Call it outside of the app's calls, because it may load Drizzle. */
@@ -30,12 +30,13 @@ export function trackInstalledDrizzle(): void {
   if (prototype !== undefined) trackDatabases(prototype);
 }
 
-/** Runs the function that makes an app's state, and tracks each copy of Drizzle that it uses. */
-export function trackDrizzleOf<T>(makeState: () => T): T {
-  return findingDatabases(makeState, (database, prototype) => {
+/** Tracks each copy of Drizzle that an app's state shows. */
+export function trackDrizzleOf(state: object): object {
+  for (const [database, prototype] of databasesIn(state)) {
     tracked.add(database);
     trackDatabases(prototype);
-  });
+  }
+  return state;
 }
 
 /** @throws {AppError} by rule 3. */

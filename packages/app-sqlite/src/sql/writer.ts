@@ -309,8 +309,7 @@ export class Writer {
 
   /** The first argument of the app's functions. */
   stateOf(app: DeclaredApp): object {
-    const { wrap } = declarationOf(app);
-    const state = this.#states.get(app) ?? (wrap && trackDrizzleOf(() => wrap(this.#database))) ?? this.#database;
+    const state = this.#states.get(app) ?? trackDrizzleOf(declarationOf(app).wrap?.(this.#database) ?? this.#database);
     this.#states.set(app, state);
     return state;
   }
