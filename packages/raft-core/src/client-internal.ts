@@ -86,7 +86,7 @@ export { checkAppMethods, TYPED_APP_RULES, typedApp } from './node/app/typed-app
 export { wrapApp } from './node/app/wrap-app.js';
 export { AwakeClock } from './node/awake-clock.js';
 export { systemClock } from './node/system-clock.js';
-export { waitFor } from './node/wait-for.js';
+export { waitAtMost, waitFor } from './node/wait-for.js';
 export { settleEnd } from './ports/call-handler.js';
 export { complete, type Stepwise } from './internal/stepwise.js';
 export { hasReason, readFailure } from './model/failure.js';

@@ -742,6 +742,11 @@ export class RaftHost {
     return saveServiceBackup({ store: this.#snapshots, clock: this.#clock, owner }, backup, signal);
   }
 
+  /** @internal Whether this host closes its groups, or has closed them. */
+  get isClosing(): boolean {
+    return this.#closing !== undefined;
+  }
+
   /** @internal The services that are mounted. */
   get services(): readonly ServiceDescription[] {
     return this.#mounts.services;
