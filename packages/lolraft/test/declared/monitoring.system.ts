@@ -1,6 +1,6 @@
 import { rejects } from 'node:assert/strict';
 import { type DeclaredClient, hostApp } from '@lolraft/app';
-import { encodeMessage } from '@lolraft/app/internal';
+import { encodeMessage, Watchdog } from '@lolraft/app/internal';
 import { unwrapResponse } from '@lolraft/raft-core/internal';
 import { prometheusText } from '@lolraft/raft-metrics';
 import { shardApp } from '@lolraft/sharding/declared';
@@ -150,6 +150,37 @@ for (const kind of [app, sharded])
       for (const line of logged) expect(line).to.match(/^\P{C}+ \| at \P{C}+$/u);
     });
   });
+
+describe('a failed watchdog thread', () => {
+  it('is a warning until the thread is replaced', async () => {
+    const warning = appNotes(hostApp(app)).find(({ kind }) => kind === 'watchdog')!;
+    const watchdog = Watchdog.shared;
+    const names = { node: 'n1', group: 'main', what: 'the command a', code: 'a' };
+    const subject = {
+      ...names,
+      id: watchdog.newId(),
+      peers: 0,
+      isQuery: false,
+      limit: 1e6,
+      file: undefined,
+      earlier: [],
+    };
+    expect(warning.problem()).to.equal(undefined);
+    watchdog.post(subject);
+    // The thread throws at a message that is no object. The next message replaces that one for the next thread.
+    watchdog.post(1 as never);
+    watchdog.post({ calls: [] } as never);
+    // An idle thread reads no message until a call begins.
+    watchdog.running = { subject, index: 0, input: 0 };
+    try {
+      await until(() => warning.problem() !== undefined, 'the warning appears');
+      expect(warning.problem()).to.include('calls have no time limits');
+    } finally {
+      watchdog.running = undefined;
+    }
+    await until(() => warning.problem() === undefined, 'the warning ends');
+  }).timeout(60_000);
+});
 
 describe('a wrong clock', () => {
   it('is a gauge and a note', () => {
