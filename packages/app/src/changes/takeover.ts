@@ -6,6 +6,7 @@
 // 2. A node whose build is replaced does not ask, and replaces no build.
 // 3. A node asks once for each start: until its build leads or is replaced, and for `TAKEOVER_TIMEOUT` at most.
 // 4. On shards, a replica that a move brings to a running host does not make that host unready.
+// 5. Meanwhile a voter is not ready, and holds its own calls: see `HeldCalls`.
 import type { AppHost } from '@lolraft/raft-core';
 import { parseDescription } from '../group/members.js';
 import { type Manifest, sourceHash } from '../manifest.js';
@@ -49,6 +50,11 @@ export class Takeover {
   /** Whether this node asks, or may still find that it has to. */
   get isOpen(): boolean {
     return this.#stage !== 'ended' && this.#uptime < TAKEOVER_TIMEOUT;
+  }
+
+  /** Whether this node votes, as far as it knows. */
+  get isVoter(): boolean {
+    return this.#host.members?.().some(({ id, isVoter }) => isVoter && id === this.#host.node) === true;
   }
 
   get #uptime(): number {

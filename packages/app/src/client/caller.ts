@@ -27,6 +27,7 @@ import {
 import { decodeResult } from '../machine/response.js';
 import { encode } from '../state/codec.js';
 import { DEFAULT_FILE_LIMIT, INPUT_LIMIT } from '../state/entry-limit.js';
+import { HeldCalls, type OwnNode } from './held-calls.js';
 import type { Positioned } from './own-writes.js';
 import { OpenWatches, type WatchOptions, type WatchSource } from './watch.js';
 import { type Trace, traceOf } from '../tracing.js';
@@ -46,6 +47,8 @@ export interface DeclaredClientOptions {
   readonly cluster?: string | undefined;
   /** How long a call without its own timeout waits for a deploy, in milliseconds. Default: 10,000. */
   readonly timeout?: number | undefined;
+  /** @internal Only for the client of a node. */
+  readonly node?: OwnNode | undefined;
 }
 
 /** The option that only the call of a command has. */
@@ -76,6 +79,7 @@ export class Caller<K extends string | undefined> {
   readonly #withDrops = new Set<string>();
   readonly #waits: boolean;
   readonly #timeout: number;
+  readonly #held: HeldCalls | undefined;
   readonly #watches = new OpenWatches();
 
   /** @throws {InvalidArgumentError} if `defineApp` did not return `app`. */
@@ -93,6 +97,7 @@ export class Caller<K extends string | undefined> {
       sqlHash: contentHashesOf(migrations).at(-1),
     };
     this.#timeout = options.timeout ?? 10_000;
+    this.#held = options.node && new HeldCalls(options.node, this.#timeout);
     this.commands = methods(
       app.commands,
       COMMAND_OPTIONS,
@@ -101,7 +106,9 @@ export class Caller<K extends string | undefined> {
         checkIdempotencyKey(idempotencyKey);
         const key = route.keyOf(each, input);
         const trace = traceOf(others) ?? tracing?.current();
-        return this.#write(this.request('call', each, input, key, idempotencyKey, trace), key, others, each);
+        const request = this.request('call', each, input, key, idempotencyKey, trace);
+        const rest = this.#held?.holds(key) === true ? await this.#held.wait(key, others) : others;
+        return this.#write(request, key, rest, each);
       },
     );
     this.queries = methods(app.queries, CALL_OPTIONS, async (each, input, callOptions) =>
@@ -176,11 +183,17 @@ export class Caller<K extends string | undefined> {
 
   async read(type: Request['type'], name: string, input: unknown, key: K, options: ReadOptions = {}): Promise<unknown> {
     const request = this.request(type, name, input, key);
-    return decodeResult(await this.#call(options, async (each) => (await this.#route.read(request, key, each)).value));
+    return decodeResult(await this.#read(request, key, options, type === 'query' && !isLocal(options)));
   }
 
-  /** Ends all watches. */
+  async #read(request: Uint8Array, key: K, options: ReadOptions, mayHold: boolean): Promise<Uint8Array> {
+    const rest = mayHold && this.#held?.holds(key) === true ? await this.#held.wait(key, options) : options;
+    return this.#call(rest, async (each) => (await this.#route.read(request, key, each)).value);
+  }
+
+  /** Ends all watches and held calls. */
   close(): void {
+    this.#held?.close();
     this.#watches.close();
   }
 
@@ -203,7 +216,7 @@ export class Caller<K extends string | undefined> {
     const key = this.#route.keyOf(name, input);
     const request = this.request('query', name, input, key);
     const source: WatchSource = {
-      read: (signal) => this.#call({ signal }, async (each) => (await this.#route.read(request, key, each)).value),
+      read: (signal) => this.#read(request, key, { signal }, true),
       stream: (signal) => this.#route.stream(request, key, signal),
     };
     return this.#watches.open(source, key, options);
@@ -217,6 +230,11 @@ function withFileLimit(error: EntryTooLargeError): EntryTooLargeError {
   // Node prints the stack of an uncaught error, which has a copy of the message.
   if (stack !== undefined) error.stack = stack.replace(message, () => error.message);
   return error;
+}
+
+/** Such a read needs no leader, so it waits for no takeover. */
+function isLocal({ level }: ReadOptions): boolean {
+  return (typeof level === 'object' ? level.type : level) === 'local';
 }
 
 function isPending(error: unknown): boolean {

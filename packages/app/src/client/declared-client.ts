@@ -102,7 +102,7 @@ export class DeclaredClient<A extends DeclaredApp> implements AsyncDisposable {
 
   /** The new client owns `client`, and closes it. @throws {InvalidArgumentError} */
   constructor(app: A, client: RaftClient, options: DeclaredClientOptions = {}) {
-    checkOptionNames('DeclaredClient', options, { cluster: true, timeout: true }, { only: true });
+    checkOptionNames('DeclaredClient', options, { cluster: true, timeout: true, node: true }, { only: true });
     this.client = client;
     this.#caller = new Caller(app, routeOver(client), options);
     this.commands = this.#caller.commands as this['commands'];

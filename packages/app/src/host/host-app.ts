@@ -1,5 +1,6 @@
 import { type CodedApp, InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
 import { readLog, checkOptionNames } from '@lolraft/raft-core/internal';
+import type { CallHold } from '../client/held-calls.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import type { EngineOptions } from '../machine/engine.js';
@@ -22,6 +23,8 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
   restorePlan(): RestorePlan | undefined;
   /** @internal As far as this node has applied its log. */
   replicatesChanges(): boolean;
+  /** @internal See `Deploy.callHold`. */
+  callHold(isClosing: boolean): CallHold | undefined;
   /** @internal See `Workers.isPaused`. */
   pauseWork(): void;
   /** Closes the files of an app in SQLite. Call it after the node has stopped. */
@@ -82,6 +85,7 @@ export function hostedApp<A extends DeclaredApp>(
     }),
     restorePlan: () => restorePlan(replica.machine),
     replicatesChanges: () => replica.machine.mode === 'changes',
+    callHold: (isClosing) => replica.modes.changes.deploy?.callHold(isClosing),
     pauseWork: () => workers.pause(),
     close: () => replica.machine.close(),
     handle: workers.handle.bind(workers),

@@ -69,8 +69,10 @@ describe('a voter with newer commands', () => {
     cluster.skews.set('n2', 60 * MINUTE);
     await cluster.replace('n2', second);
     await cluster.pass(20_000);
-    expect(isReady(cluster, 'n2')).to.equal(false);
+    const callHold = () => cluster.node('n2').replica.modes.changes.deploy?.callHold(false);
+    expect([isReady(cluster, 'n2'), callHold()]).to.deep.equal([false, 'asking']);
     await cluster.pass(10_000);
+    expect(callHold()).to.equal(undefined);
     expect(isReady(cluster, 'n2')).to.equal(true);
   });
 });

@@ -42,12 +42,16 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
   readonly #node: RunningNode<Uint8Array, Uint8Array>;
 
   /** @internal Use `start`. */
-  constructor(node: RunningNode<Uint8Array, Uint8Array>, background: Background<A>, options: DeclaredStartOptions<A>) {
-    super(options.app, node.client, { cluster: options.cluster, timeout: options.timeout });
+  constructor(node: RunningNode<Uint8Array, Uint8Array>, app: HostedApp<A>, options: DeclaredStartOptions<A>) {
+    super(options.app, node.client, {
+      cluster: options.cluster,
+      timeout: options.timeout,
+      node: { callHold: () => app.callHold(node.host.isClosing), hasNoTimeout: () => node.client.hasNoTimeout },
+    });
     this.raft = node.raft;
-    this.handle = background.handle.bind(background);
-    this.cron = background.cron.bind(background);
-    this.lead = background.lead.bind(background);
+    this.handle = app.handle.bind(app);
+    this.cron = app.cron.bind(app);
+    this.lead = app.lead.bind(app);
     this.#node = node;
     // This ends the watches. The node awaits the same promise of its client.
     node.onClose(() => void super.close());

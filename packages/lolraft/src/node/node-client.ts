@@ -63,6 +63,11 @@ export class NodeClient extends RaftClient {
     if (isMember || failure !== undefined) this.#releaseWrites();
   }
 
+  /** Whether a call that begins now, and has no timeout of its own, gets none. */
+  get hasNoTimeout(): boolean {
+    return this.#isStarting && !this.#hasHadLeader;
+  }
+
   override close(): Promise<void> {
     this.#releaseWrites();
     return super.close();

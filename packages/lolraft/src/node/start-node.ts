@@ -1,6 +1,5 @@
 import type { Barrier, Check } from '@lolraft/node';
 import { type AppParts, type ImportParts, openBackup } from '@lolraft/node/internal';
-import type { RaftClient } from '@lolraft/raft-client';
 import {
   type AppCodec,
   DEFAULT_GROUP,
@@ -22,7 +21,7 @@ import { type AppKind, type StartedHost, startHost } from './start-host.js';
 /** A running node with one group, and a client of its cluster. */
 export interface RunningNode<C, R, Q = C, A = R> extends StartedHost {
   readonly raft: RaftNode<C, R, Q, A>;
-  readonly client: RaftClient;
+  readonly client: NodeClient;
   readonly codec: AppCodec<C, R, Q, A>;
 }
 

@@ -1,5 +1,5 @@
 import type { DeclaredApp } from '@lolraft/app';
-import type { KeyFunctions } from '@lolraft/app/internal';
+import type { KeyFunctions, OwnNode } from '@lolraft/app/internal';
 import type { RaftClientOptions } from '@lolraft/raft-client';
 import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 
@@ -14,6 +14,7 @@ export interface ConnectableApp<Client> extends AppWithKeys {
   createClient(
     options: RaftClientOptions & {
       readonly cluster?: string | undefined;
+      readonly node?: OwnNode | undefined;
       readonly isStarting?: (() => boolean) | undefined;
     },
   ): Client;

@@ -1,5 +1,5 @@
 import type { Background, DeclaredApp } from '@lolraft/app';
-import type { LocalReport, RestorePlan } from '@lolraft/app/internal';
+import type { CallHold, LocalReport, RestorePlan } from '@lolraft/app/internal';
 import type { ClientTransport, RaftHost, RestoreSource, SnapshotPart } from '@lolraft/raft-core';
 import { joinShards } from '../backup/join-shards.js';
 import { type ReadShardsOptions, SHARD_TIMEOUT } from '../backup/read-shards.js';
@@ -30,6 +30,7 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   /** Names the groups on this node whose last migration has failed. */
   readonly failedMigrations: () => string;
   readonly pauseWork: () => void;
+  readonly callHold: (key: string | undefined, isClosing: boolean) => CallHold | undefined;
   /** What the code would do with a result of `convertBackup`. It reads all of that. @throws {RaftError} */
   readonly planOfBackup: (converted: RestoreSource) => Promise<RestorePlan | undefined>;
   /** Turns a backup into the snapshot of the first group. `warn` receives what that drops. */
@@ -79,6 +80,7 @@ export function nodeParts<A extends DeclaredApp>(
       return { ...report, switchProblem: `the logs of calls cannot end yet, because ${obstacles.join('; ')}` };
     },
     pauseWork: app.pauseWork,
+    callHold: app.callHold,
     failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup, warn) => joinShards(backup, app, warn),
     planOfBackup: (converted) => planOfBackup(sharded.app, converted),

@@ -12,13 +12,14 @@ export type GroupOptions = Omit<ConstructorParameters<typeof ShardReplica>[1], '
 export function createGroup(
   app: DeclaredApp,
   options: GroupOptions,
-): { readonly shard: ShardReplica; readonly shardable: ShardableApp } {
+): { readonly shard: ShardReplica; readonly shardable: ShardableApp; readonly serves: (key: string) => boolean } {
   let held = new KeySet();
   /** The keys whose tasks are in the queues of the scheduler. */
   let queued: readonly KeyRange[] = [];
+  const serves = (key: string): boolean => held.covers(rangeOf(key));
   const shard: ShardReplica = new ShardReplica(app, {
     ...options,
-    serves: (key) => held.covers(rangeOf(key)),
+    serves,
     held: () => held.ranges,
     checkWatch: (request) => {
       const keys = shard.keysOfQuery(request);
@@ -45,7 +46,7 @@ export function createGroup(
     shape: () => shard.describeLog()?.shape,
     checkImport: (bytes) => shard.checkImport(bytes),
   };
-  return { shard, shardable };
+  return { shard, shardable, serves };
 }
 
 function without(ranges: readonly KeyRange[], others: readonly KeyRange[]): readonly KeyRange[] {

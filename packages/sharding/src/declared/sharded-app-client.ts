@@ -39,7 +39,7 @@ import { NOT_HERE } from '../group/not-here.js';
 import { ALL_KEYS, type KeyRange } from '../keys/key-range.js';
 import { checkSharded, type AppWithKeys } from './shard-keys.js';
 
-export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster'> {}
+export interface ShardedAppClientOptions extends ShardClientOptions, Pick<DeclaredClientOptions, 'cluster' | 'node'> {}
 
 const SHARD_CALL_OPTIONS = { timeout: true, signal: true };
 const SHARD_READ_OPTIONS = { ...SHARD_CALL_OPTIONS, level: true };
@@ -67,12 +67,12 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
   });
 
   /** Connects when it is first used. @throws {InvalidArgumentError} */
-  constructor(sharded: AppWithKeys<A>, { cluster, ...options }: ShardedAppClientOptions) {
+  constructor(sharded: AppWithKeys<A>, { cluster, node, ...options }: ShardedAppClientOptions) {
     const { app, keys } = checkSharded(sharded);
     this.shards = new ShardClient(options);
     const { transport, endpoints, directory, timeout, credential, clock } = options;
     this.admin = new ShardAdmin({ transport, endpoints, directory, timeout, credential, clock });
-    this.#caller = new Caller(app, routeOver(this.shards, keys), { cluster, timeout });
+    this.#caller = new Caller(app, routeOver(this.shards, keys), { cluster, timeout, node });
     this.commands = this.#caller.commands as this['commands'];
     this.queries = this.#caller.queries as this['queries'];
     this.watch = this.#caller.watch as this['watch'];

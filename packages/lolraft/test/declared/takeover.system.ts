@@ -1,0 +1,72 @@
+import { rejects } from 'node:assert/strict';
+import { shardApp } from '@lolraft/sharding/declared';
+import { until } from '@lolraft/tool-process-kit';
+import { expect } from 'chai';
+import { type DeclaredNode, defineApp, start, Table } from '../../src/index.js';
+import { freeMembers, testNodes } from '../support/cluster.js';
+
+const common = { name: 'builds', state: () => ({ rows: new Table<string, number>() }) };
+const first = defineApp({
+  ...common,
+  commands: { run: (_state, _key: string): string => 'first' },
+  queries: { build: (_state, _key: string): string => 'first' },
+});
+const second = defineApp({
+  ...common,
+  commands: { run: (_state, _key: string): string => 'second' },
+  queries: { build: (_state, _key: string): string => 'second' },
+});
+type Node = DeclaredNode<typeof first>;
+const IDS = ['n1', 'n2', 'n3'];
+/** On shards, each is in another group. */
+const KEYS = ['a', 'z'];
+
+for (const hasShards of [false, true])
+  describe(`the own calls of a node that has just started, ${hasShards ? 'with' : 'without'} shards`, function () {
+    this.timeout(120_000);
+    const nodes = testNodes();
+
+    async function run(id: string, build: typeof first): Promise<Node> {
+      const app = hasShards ? shardApp(build, { run: (key) => key, build: (key) => key }) : build;
+      const options = { ...nodes.options(id), ...(hasShards && { shards: { splitAt: ['m'] } }) };
+      return nodes.adopt(await start({ ...options, app: app as typeof first }));
+    }
+
+    async function started(): Promise<void> {
+      nodes.members = await freeMembers(IDS);
+      const all = await Promise.all(IDS.map((id) => run(id, first)));
+      for (const key of KEYS) await all[0]!.commands.run(key);
+      await until(() => all.every((node) => node.health().ready), 'all are ready');
+    }
+
+    /** Returns the builds that the node's first calls meet. */
+    async function deploy(id: string, build: typeof first): Promise<string> {
+      await nodes.stop(id);
+      const node = await run(id, build);
+      const builds = await Promise.all(KEYS.flatMap((key) => [node.commands.run(key), node.queries.build(key)]));
+      await until(() => node.health().ready, `${id} is ready`);
+      return [...new Set(builds)].join();
+    }
+
+    it('meet the new build in a deploy, also if an old node restarts, and the old one after a rollback', async () => {
+      await started();
+      expect(await deploy('n1', first)).to.equal('first');
+      expect(await deploy('n2', second)).to.equal('second');
+      expect(await deploy('n3', first)).to.equal('second');
+      for (const id of ['n3', 'n1']) expect(await deploy(id, second)).to.equal('second');
+      for (const id of ['n1', 'n3']) await deploy(id, first);
+      expect(await deploy('n2', first)).to.equal('first');
+    });
+
+    it('end by their timeout, their signal or the close if there is no leader, and local reads go on', async () => {
+      await started();
+      for (const id of IDS) await nodes.stop(id);
+      const node = await run('n1', second);
+      const waiting = rejects(node.commands.run('a'), { code: 'CLOSED', outcome: 'not_applied' });
+      await rejects(node.commands.run('a', { timeout: 50 }), { code: 'DEADLINE_EXCEEDED', outcome: 'not_applied' });
+      await rejects(node.queries.build('a', { signal: AbortSignal.timeout(10) }), { code: 'ABORTED' });
+      expect(await node.queries.build('a', { level: 'local' })).to.equal('second');
+      await node.close();
+      await waiting;
+    });
+  });
