@@ -79,6 +79,7 @@ export { hasDatabase, SCHEMA_FIELD, type SqlStep } from './state/database.js';
 export { textsOf } from './state/tree.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';
+export { roleOfRead } from './host/requests.js';
 export type { CallHold, OwnNode } from './client/held-calls.js';
 export type { Calls, InputOf, Watches } from './client/declared-client.js';
 export { TaskCalls } from './client/task-calls.js';

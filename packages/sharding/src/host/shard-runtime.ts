@@ -146,7 +146,8 @@ export class ShardRuntime implements AsyncDisposable {
       quota: options.quota,
       onTrouble: options.onTrouble,
     });
-    const { holdEffects, describeBuild }: AppWithHooks = options.app;
+    const hooks: AppWithHooks = options.app;
+    const { holdEffects, describeBuild } = hooks;
     const { clock = systemClock() } = options;
     this.services = [
       { ...mapService(this.#reports), isStarting: () => this.#running === undefined },
@@ -161,7 +162,7 @@ export class ShardRuntime implements AsyncDisposable {
       relayService({
         map: () => this.#reports.routes(),
         caller: () => this.#started.caller,
-        roleOf: (request) => relayedRole(request, this.#started.host.services, this.#apps.values()),
+        roleOf: (request) => relayedRole(request, this.#started.host.services, this.#apps.values(), hooks),
       }),
       ...(holdEffects ? [captureService({ host: () => this.#started.host, clock, holdEffects })] : []),
       ...(describeBuild ? [this.#rollbackService()] : []),

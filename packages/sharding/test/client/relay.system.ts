@@ -16,6 +16,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ShardAdmin, ShardClient, ShardHost } from '../../src/index.js';
 import { directoryCodec } from '../../src/directory/directory-app.js';
+import { encodeFrame } from '../../src/frame.js';
 import { encodeOrder } from '../../src/group/orders.js';
 import { encodeRequest, RELAY_SERVICE } from '../../src/relay/messages.js';
 import { RelayTransport } from '../../src/relay/relay-transport.js';
@@ -113,8 +114,15 @@ describe('a client that reaches one host', function () {
   it('needs a token for writes through a host without shards, or the role admin', () => {
     const write = { type: 'write', group: groupId('main'), session: 0, sequence: 0, window: 0 } as const;
     const relayed = { connection: 1, request: { ...write, payload: put('k', 'v') } };
-    expect(relayedRole(relayed, [], [])).to.equal('admin');
-    expect(relayedRole({ ...relayed, credential: 'token' }, [], [])).to.equal('write');
+    expect(relayedRole(relayed, [], [], {})).to.equal('admin');
+    expect(relayedRole({ ...relayed, credential: 'token' }, [], [], {})).to.equal('write');
+  });
+
+  it('needs the role admin for the copy of a shard, also through a host without shards', () => {
+    const query = { type: 'query', group: groupId('main'), level: { type: 'linearizable' } } as const;
+    const roleFor = (payload: Uint8Array) => relayedRole({ connection: 1, request: { ...query, payload } }, [], [], {});
+    expect(roleFor(encodeFrame({ type: 'copy' }))).to.equal('admin');
+    expect(roleFor(mapCodec.query.encode({ key: 'k' }))).to.equal('read');
   });
 
   it('gets streams, and loses its connection when the other host stops', async () => {

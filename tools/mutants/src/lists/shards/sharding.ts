@@ -498,6 +498,13 @@ export const SHARDING: readonly Mutant[] = [
     'request.group === DIRECTORY.toUpperCase()',
   ),
   sharding(
+    'a-relay-without-shards-lends-its-role-for-a-query',
+    'a relayed call gets no higher role than its caller has',
+    'relay/relayed-role',
+    'roleOfShardQuery(factory, request.payload)',
+    "(roleOfShardQuery(factory, request.payload), 'read')",
+  ),
+  sharding(
     'a-relay-dials-any-address',
     'a host relays only to hosts of its map',
     'relay/relay-service',
