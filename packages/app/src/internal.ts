@@ -80,7 +80,8 @@ export { textsOf } from './state/tree.js';
 // For @lolraft/sharding/declared.
 export { Caller, type Route } from './client/caller.js';
 export { roleOfRead } from './host/requests.js';
-export type { CallHold, OwnNode } from './client/held-calls.js';
+export type { OwnNode } from './client/held-calls.js';
+export type { CallHold } from './status.js';
 export type { Calls, InputOf, Watches } from './client/declared-client.js';
 export { TaskCalls } from './client/task-calls.js';
 export type { EncodedPage } from './task-list.js';

@@ -174,3 +174,6 @@ export function decodeFailure(failure: EncodedFailure): Failure {
 export function decodeTaskInput({ kind, input }: Pick<EncodedFailure, 'kind' | 'input'>): unknown {
   return kind === 'cron' ? new Date(Number(input)) : decode(input);
 }
+
+/** Why a node holds its calls: it does not know the leader's build yet, or it has asked to lead. */
+export type CallHold = 'looking' | 'asking';

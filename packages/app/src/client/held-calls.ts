@@ -14,9 +14,7 @@ import {
   waitFor,
 } from '@lolraft/raft-core/client/internal';
 import { versionPending } from '../errors.js';
-
-/** Why a node holds its calls: it does not know the leader's build yet, or it has asked to lead. */
-export type CallHold = 'looking' | 'asking';
+import type { CallHold } from '../status.js';
 
 /** @internal The node whose calls a client makes. */
 export interface OwnNode {

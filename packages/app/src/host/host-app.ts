@@ -1,11 +1,10 @@
 import { type CodedApp, InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
 import { readLog, checkOptionNames } from '@lolraft/raft-core/internal';
-import type { CallHold } from '../client/held-calls.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import type { EngineOptions } from '../machine/engine.js';
 import { hasDatabase } from '../state/database.js';
-import type { AppStatus } from '../status.js';
+import type { AppStatus, CallHold } from '../status.js';
 import type { LocalReport } from '../group/call-counts.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
