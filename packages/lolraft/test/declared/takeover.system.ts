@@ -1,8 +1,8 @@
 import { rejects } from 'node:assert/strict';
-import { shardApp } from '@lolraft/sharding/declared';
+import { shardApp, type ShardedApp } from '@lolraft/sharding/declared';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { type DeclaredNode, defineApp, start, Table } from '../../src/index.js';
+import { type DeclaredNode, defineApp, type ShardedNode, start, Table } from '../../src/index.js';
 import { freeMembers, testNodes } from '../support/cluster.js';
 
 const common = { name: 'builds', state: () => ({ rows: new Table<string, number>() }) };
@@ -21,6 +21,14 @@ const IDS = ['n1', 'n2', 'n3'];
 /** On shards, each is in another group. */
 const KEYS = ['a', 'z'];
 
+/** A host holds only the calls of its own replicas, and a new service makes its first split in the background. */
+async function hasBothShards(node: Node): Promise<boolean> {
+  const { host, admin } = node as unknown as ShardedNode<ShardedApp<typeof first>>;
+  const groups = [...host.groups.values()];
+  const votes = groups.every((group) => group.configuration.voters.length === IDS.length);
+  return groups.length === 3 && votes && (await admin.map()).shards.length === 2;
+}
+
 for (const hasShards of [false, true])
   describe(`the own calls of a node that has just started, ${hasShards ? 'with' : 'without'} shards`, function () {
     this.timeout(120_000);
@@ -36,6 +44,8 @@ for (const hasShards of [false, true])
       nodes.members = await freeMembers(IDS);
       const all = await Promise.all(IDS.map((id) => run(id, first)));
       for (const key of KEYS) await all[0]!.commands.run(key);
+      if (hasShards)
+        await until(() => Promise.all(all.map(hasBothShards)).then((each) => each.every(Boolean)), 'the split');
       await until(() => all.every((node) => node.health().ready), 'all are ready');
     }
 
