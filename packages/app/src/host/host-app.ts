@@ -4,7 +4,7 @@ import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
 import type { EngineOptions } from '../machine/engine.js';
 import { hasDatabase } from '../state/database.js';
-import type { AppStatus } from '../status.js';
+import type { AppStatus, CallHold } from '../status.js';
 import type { LocalReport } from '../group/call-counts.js';
 import { Replica } from './replica.js';
 import { type Background, Workers } from './workers.js';
@@ -22,6 +22,8 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
   restorePlan(): RestorePlan | undefined;
   /** @internal As far as this node has applied its log. */
   replicatesChanges(): boolean;
+  /** @internal See `Deploy.callHold`. */
+  callHold(isClosing: boolean): CallHold | undefined;
   /** @internal See `Workers.isPaused`. */
   pauseWork(): void;
   /** Closes the files of an app in SQLite. Call it after the node has stopped. */
@@ -82,6 +84,7 @@ export function hostedApp<A extends DeclaredApp>(
     }),
     restorePlan: () => restorePlan(replica.machine),
     replicatesChanges: () => replica.machine.mode === 'changes',
+    callHold: (isClosing) => replica.modes.changes.deploy?.callHold(isClosing),
     pauseWork: () => workers.pause(),
     close: () => replica.machine.close(),
     handle: workers.handle.bind(workers),
