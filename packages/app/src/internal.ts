@@ -48,7 +48,7 @@ export { decodeResult, resultText } from './machine/response.js';
 export { type Contents, readSnapshot } from './machine/snapshot.js';
 export { TaskDraft, taskError } from './machine/task-draft.js';
 export { queueOf } from './machine/tasks.js';
-export { fieldsOf, hasSchema, isSameVersion, lacksField, missingFrom } from './manifest.js';
+export { fieldsOf, hasSchema, isSameVersion, missingFrom } from './manifest.js';
 export { decode, encode } from './state/codec.js';
 export { hashEncoded } from './state/digest.js';
 export { cloneState, digestOf } from './state/stored-state.js';

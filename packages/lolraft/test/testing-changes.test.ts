@@ -165,6 +165,14 @@ describe('the changes and migrations of a test cluster', function () {
     expect(await cluster.queries.settings()).to.include({ fee: 2 });
   });
 
+  it('refuses a computed key only in a changed build, as a node does', async () => {
+    const onDay = (day: string, queries = {}) =>
+      defineApp({ name: 'visits', state: () => ({ visits: { [day]: 0 } }), commands: { visit: () => 1 }, queries });
+    await using cluster = await testCluster(onDay('monday'));
+    await cluster.deploy(onDay('tuesday'));
+    await refused(cluster.deploy(onDay('friday', { other: () => 1 })), 'state() has visits.friday');
+  });
+
   it('deploys the move that the manual of 0.4.0 shows', async () => {
     const first = defineApp({
       name: 'sum',

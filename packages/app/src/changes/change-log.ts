@@ -94,7 +94,7 @@ export class ChangeLog {
     const { meta, engine } = machine;
     // Rule 28. An error too may depend on changes that were never applied.
     if (changes.base === undefined || changes.base !== meta.base) return staleResponse();
-    const { state, result, error, sequence = meta.sequence } = changes;
+    const { state, result, error, hasBaseline, sequence = meta.sequence } = changes;
     const now = dateAfter(meta, entry);
     const info = { index, now: changes.now ?? now, seed: entry.seed, key: undefined };
     const name = entry.type === 'command' || entry.type === 'fire' ? entry.name : undefined;
@@ -110,7 +110,7 @@ export class ChangeLog {
     this.migrations.discardFragments();
     storeTasks(machine.tasks, changes.tasks);
     // A spread of the previous copy takes a twentieth of a follower's time.
-    machine.meta = Object.assign({}, meta, { now, sequence, base, keyClock: keyClockAfter(meta, entry) });
+    machine.meta = Object.assign({}, meta, { now, sequence, base, hasBaseline, keyClock: keyClockAfter(meta, entry) });
     if (entry.type === 'skipTokens') machine.meta = withTokenSkip(machine.meta, entry);
     const appError = error && new AppError(error[0], error[1], { data: error[2] });
     if (name !== undefined && changes.hasNotRun !== true)

@@ -71,6 +71,11 @@ export interface Meta {
    * migration must first give all replicas the leader's.
    */
   readonly fieldsMayDiffer?: true | undefined;
+  /**
+   * Whether the manifest has the nested fields of the builds that lead: see `nested-fields.ts`. 0.4.0 drops it, so it
+   * is not compared.
+   */
+  readonly hasBaseline?: true | undefined;
   /** The index of `beginChanges`. Each node drops its log up to there. */
   readonly callsEndedAt?: number | undefined;
 }
@@ -131,6 +136,7 @@ export function writeSnapshot(
     keyClock,
     tokens: meta.tokens,
     ...changesMeta(meta),
+    hasBaseline: meta.hasBaseline,
     callsEndedAt: meta.callsEndedAt,
     fields: fields.encoded,
     tables: [...tables.keys()],

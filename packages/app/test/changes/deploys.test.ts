@@ -181,54 +181,90 @@ describe('a deploy', () => {
 
   describe('with nested fields', () => {
     type Settings = Record<string, number>;
-    const nested = (settings: () => Settings, migrations: Record<string, Migration<{ settings: Settings }>> = {}) =>
+    type Nested = { settings: Settings };
+    /** The text of `state()` is the same in all builds, as with imported defaults. `reads` names another command. */
+    const nested = (defaults: Settings, reads = 'tax', migrations: Record<string, Migration<Nested>> = {}) =>
       defineApp({
         name: 'desk',
-        state: () => ({ settings: settings() }),
-        commands: { unset: (s, name: string) => Reflect.deleteProperty(s.settings, name) },
+        state: () => ({ settings: { ...defaults } }),
+        commands: {
+          unset: (s: Nested, name: string) => Reflect.deleteProperty(s.settings, name),
+          ...({ [reads]: (s: Nested) => s.settings[reads] } as object),
+        },
         migrations,
       });
-    const withFee = () => ({ tax: 1, fee: 2 });
+    const withFee = { tax: 1, fee: 2 };
+    const refuses = async (cluster: Cluster<ReturnType<typeof nested>>, app: DeclaredApp, text: string) => {
+      await cluster.replace('n2', app);
+      await cluster.logged(text);
+      expect(cluster.problem('n2')).to.be.a('string');
+    };
 
     it('needs a migration that creates a new one', async () => {
-      await using cluster = await Cluster.of(nested(() => ({ tax: 1 })));
-      await cluster.replace('n2', nested(withFee));
-      await cluster.logged('state() has settings.fee, and the stored state has not');
-      expect(cluster.problem('n2')).to.include('add a migration');
-      await cluster.replace('n2', nested(withFee, { addFee: () => undefined }));
-      await cluster.logged('state() has settings.fee, which the migration addFee does not create');
-      await cluster.deploy(nested(withFee, { addFee: (s) => void (s.settings['fee'] = 2) }));
+      await using cluster = await Cluster.of(nested({ tax: 1 }));
+      await cluster.client.commands.unset('other');
+      await refuses(cluster, nested(withFee, 'fee'), 'settings.fee, and the stored state has not: add a migration');
+      const empty = nested(withFee, 'fee', { addFee: () => undefined });
+      await refuses(cluster, empty, 'state() has settings.fee, which the migration addFee does not create');
+      await cluster.deploy(nested(withFee, 'fee', { addFee: (s) => void (s.settings['fee'] = 2) }));
     });
 
-    it('takes neither a deleted key nor a generated one for new', async () => {
-      let id = 0;
-      const settings = () => ({ tax: 1, [`id${id++}`]: 0 });
-      await using cluster = await Cluster.of(nested(settings));
-      await cluster.client.commands.unset('tax');
-      await cluster.deploy(nested(settings));
-      await cluster.deploy(nested(settings, { other: () => undefined }));
+    it('takes a key with digits for a field too', async () => {
+      await using cluster = await Cluster.of(nested({ tax: 1 }));
+      await refuses(cluster, nested({ tax: 1, vat19: 19 }, 'vat19'), 'state() has settings.vat19');
     });
 
-    it("does not take today's date for new", async () => {
-      const onDay = (day: number) => nested(() => ({ [`2027-01-${day}`]: 0 }));
-      await using cluster = await Cluster.of(onDay(10));
-      await cluster.deploy(onDay(11));
+    it('does not take a deleted key for new', async () => {
+      await using cluster = await Cluster.of(nested(withFee));
+      await cluster.client.commands.unset('fee');
+      await cluster.deploy(nested(withFee, 'fee'));
+      await cluster.deploy(nested(withFee, 'fee', { other: () => undefined }));
+    });
+
+    it('never refuses a build that has led, on any day or machine', async () => {
+      await using cluster = await Cluster.of(nested({ monday: 0 }, 'first'));
+      await cluster.deploy(nested({ monday: 0 }, 'second'), ['n2']);
+      await cluster.deploy(nested({ tuesday: 0 }, 'first'), ['n1']);
+      for (const [id, host] of Object.entries({ n1: 'ash', n2: 'elm', n3: 'oak' })) {
+        await cluster.deploy(nested({ [host]: 0 }, 'second'), [id]);
+        await cluster.makeLeader(id);
+        expect(await cluster.client.commands.unset('other')).to.equal(true);
+      }
+    });
+
+    it('says what to write for a computed key of a changed build', async () => {
+      await using cluster = await Cluster.of(nested({ monday: 0 }, 'first'));
+      await refuses(cluster, nested({ tuesday: 0 }, 'second'), 'remove it from state(), and let a command create it');
+      await cluster.deploy(nested({}, 'second'));
+    });
+
+    /** Like a build with 0.4.0, it records no baseline, and keeps none up. */
+    async function deployAsReleased(cluster: Cluster<ReturnType<typeof nested>>, app: DeclaredApp): Promise<void> {
+      Object.assign(versionOf(app).manifest, { builds: undefined });
+      await cluster.deploy(app);
+      const { machine } = (await cluster.leader()).replica;
+      machine.meta = { ...machine.meta, hasBaseline: undefined };
+    }
+
+    it('accepts those that were added during a rollback to 0.4.0, and no later ones', async () => {
+      await using cluster = await Cluster.of(nested({ tax: 1 }));
+      await deployAsReleased(cluster, nested(withFee, 'fee'));
+      await cluster.client.commands.unset('other');
+      expect(cluster.running.some(({ replica }) => replica.machine.meta.manifest?.builds)).to.equal(true);
+      await cluster.deploy(nested(withFee, 'fee'));
       expect(await cluster.client.commands.unset('tax')).to.equal(true);
+      await refuses(cluster, nested({ ...withFee, limit: 3 }, 'limit'), 'state() has settings.limit, and');
     });
 
     it('accepts those of the first leader of a state without a baseline, and no later ones', async () => {
-      const old = nested(() => ({ tax: 1 }));
+      const old = nested({ tax: 1 });
       // This build records no baseline, like one with 0.4.0.
-      Object.assign(versionOf(old).manifest, { isBaseline: undefined, fields: ['gone (Table)'] });
+      Object.assign(versionOf(old).manifest, { builds: undefined, fields: ['gone (Table)'] });
       await using cluster = await Cluster.of(old);
-      await cluster.deploy(nested(withFee));
+      await cluster.deploy(nested(withFee, 'fee'));
       expect(await cluster.client.commands.unset('tax')).to.equal(true);
       expect(cluster.findLeader()?.replica.machine.meta.manifest?.fields).to.include('gone (Table)');
-      await cluster.replace(
-        'n2',
-        nested(() => ({ ...withFee(), limit: 3 })),
-      );
-      await cluster.logged('state() has settings.limit, and');
+      await refuses(cluster, nested({ ...withFee, limit: 3 }, 'limit'), 'state() has settings.limit, and');
     });
   });
 

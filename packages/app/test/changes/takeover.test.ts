@@ -39,7 +39,7 @@ describe('a voter with newer commands', () => {
     const state = () => ({ settings: { tax: 1 } });
     const old = defineApp({ name: 'builds', state, commands: { build: (): string => 'first' } });
     // This build records no baseline, like one with 0.4.0.
-    Object.assign(versionOf(old).manifest, { isBaseline: undefined, fields: ['gone (Table)'] });
+    Object.assign(versionOf(old).manifest, { builds: undefined, fields: ['gone (Table)'] });
     await using cluster = await new AppCluster(old, 3).start();
     await cluster.makeLeader('n1');
     await cluster.client.commands.build();

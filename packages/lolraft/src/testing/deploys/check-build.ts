@@ -3,11 +3,8 @@ import {
   cloneState,
   compareStates,
   type DatabaseDeclaration,
-  fieldsOf,
   hasDatabase,
-  lacksField,
   type MigrationReport,
-  missingFrom,
   taskError,
 } from '@lolraft/app/internal';
 import type { SnapshotSource } from '@lolraft/raft-core';
@@ -16,8 +13,7 @@ import { AppTestError } from '../errors.js';
 import { piecesOf, type StateCopy } from './state-copy.js';
 
 /**
- * Runs the pending migrations of a copy, and checks that its build has all fields of its `state()` then. A node checks
- * nested ones only once the state has a baseline: see `Manifest.isBaseline`.
+ * Runs the pending migrations of a copy, with the checks of a node. A new cluster runs none, and so has no reports.
  * @param loaded the state that the copy has loaded.
  * @throws {AppTestError} `MIGRATION_FAILED`
  */
@@ -25,24 +21,6 @@ export async function migrateAndCheck(
   copy: StateCopy,
   loaded: Pick<SnapshotSource, 'read'>,
 ): Promise<MigrationReport[]> {
-  const { meta, latest, usesEngine } = copy.machine;
-  // Keys that differ between two calls of `state()` are data.
-  const declared = usesEngine || copy.plan.isBehind || meta.manifest === undefined ? [] : fieldsOf(copy.app.state());
-  const paths = latest.manifest.fields.filter((path) => declared.includes(path));
-  const missing = (): string[] => copy.read((state) => paths.filter((path) => lacksField(state, path)));
-  const deletedByCommands = missing().filter((path) => meta.manifest?.fields.includes(path));
-  const reports = await migrateAndReport(copy, loaded);
-  const lacking = missingFrom(deletedByCommands, missing());
-  if (lacking.length > 0)
-    throw new AppTestError(
-      'MIGRATION_FAILED',
-      `state() has ${lacking.join(', ')}, and the migrated state has not: add a migration that creates it`,
-    );
-  return reports;
-}
-
-/** A new cluster runs no migration, and so has no reports. */
-async function migrateAndReport(copy: StateCopy, loaded: Pick<SnapshotSource, 'read'>): Promise<MigrationReport[]> {
   const { app, machine, plan, sqlite } = copy;
   const names = machine.meta.manifest === undefined ? [] : plan.pending.map(({ name }) => name);
   const reports: MigrationReport[] = [];
