@@ -6,6 +6,10 @@ describe('an app that is not deterministic in the simulation', () => {
     expectToPass('--scenario changes --actions expire --seeds 1..2', { switch: 1, 'stale entry': 1 });
   }).timeout(300_000);
 
+  it("lets a call wait whose field the leader's schema would drop", () => {
+    expectToPass('--scenario changes --actions field --log changes --seeds 1..3', { 'newer field': 3 });
+  }).timeout(300_000);
+
   it('loses no write that followers could not apply, and serves nothing from those', () => {
     expectToPass('--scenario unapplied --seeds 1..10', { 'failed at 1': 1, 'failed at 2': 1, 'leader crashed': 3 });
   }).timeout(300_000);

@@ -198,4 +198,15 @@ export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Prom
 };
 
 /** No seed draws these, so that the recorded seeds keep their course. `--actions` names them. */
-export const REQUESTED_ACTIONS: typeof ACTIONS = { starve: starvedCalls };
+export const REQUESTED_ACTIONS: typeof ACTIONS = {
+  starve: starvedCalls,
+
+  /** A follower's build differs only by a field. A new command or migration would make its calls wait earlier. */
+  async field(fleet) {
+    const { newest, releases, cluster, members } = fleet;
+    const id = members.find((each) => each !== cluster.findLeader()?.id) as string;
+    releases.push({ ...newest, fields: newest.fields + 1 });
+    await fleet.roll(fleet.newest, [id]);
+    await fleet.checkLeadership(id);
+  },
+};
