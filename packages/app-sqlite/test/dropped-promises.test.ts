@@ -1,4 +1,3 @@
-import { setImmediate } from 'node:timers/promises';
 import { asReleased } from '@lolraft/app/internal';
 import { expect } from 'chai';
 import { type BetterSQLite3Database, drizzle } from 'drizzle-orm/better-sqlite3';
@@ -22,6 +21,30 @@ const MISTAKES: Record<string, (db: BetterSQLite3Database) => unknown> = {
 };
 
 // Mocha fails the run at an unhandled rejection.
+describe('a held command', () => {
+  it('stores the random numbers that it has seen, although its entry gets a later index', async () => {
+    const app = defineApp({
+      name: 'a',
+      state: sqlite('CREATE TABLE r (n)'),
+      commands: {
+        draw(db) {
+          void Promise.resolve();
+          return db.prepare('INSERT INTO r VALUES (hex(randomblob(8))) RETURNING n').get();
+        },
+        read: (db) => db.prepare('SELECT n FROM r').get(),
+      },
+    });
+    await using test = new TestReplica(app, 'memory');
+    await test.batch(['read', undefined]);
+    const call = ['draw', undefined] as const;
+    expect(test.evaluate(call)).to.deep.equal([]);
+    // This stands for a check, which takes an index and changes no state.
+    test.log.push(test.log.at(-1)!);
+    const drawn = await test.batch(call);
+    expect(await test.batch(['read', undefined])).to.deep.equal(drawn);
+  });
+});
+
 describe('a dropped promise', () => {
   it('fails a migration that returns statements which have not run', async () => {
     const previous = defineApp({ name: 'a', state, commands: { go: () => 1 } });
@@ -34,13 +57,12 @@ describe('a dropped promise', () => {
   for (const [message, mistake] of Object.entries(MISTAKES)) {
     const app = defineApp({ name: 'a', state, commands: { go: (db) => void mistake(db) } });
 
-    it(`of a command is logged once, and ends no node: ${message}`, async () => {
+    it(`fails its command, and ends no node: ${message}`, async () => {
       await using test = new TestReplica(app, 'memory');
-      await test.batch(['go', undefined], ['go', undefined]);
-      await setImmediate();
-      const lines = test.lines.filter((line) => line.startsWith('a promise of the command go'));
-      expect(lines).to.have.length(1);
-      expect(lines[0]).to.include(message);
+      const outcomes = await test.batch(['go', undefined], ['go', undefined]);
+      expect(outcomes).to.have.length(2);
+      for (const outcome of outcomes) expect(outcome).to.match(/^(OUTSIDE_COMMAND|SQLITE_CONSTRAINT|COMMAND_FAILED)/);
+      expect(test.lines.join()).to.include(message);
     });
 
     it(`fails a migration: ${message}`, async () => {

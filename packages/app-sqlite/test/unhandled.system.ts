@@ -15,8 +15,9 @@ function run(body: string, ...flags: string[]) {
     const state = sqlite('CREATE TABLE t (id UNIQUE)', (db) => drizzle(db));
     const app = defineApp({ name: 'a', state, commands: { go(db, _, context) { ${body}; } } });
     const cluster = await testCluster(app, { sqlite: '${BINDING}' });
-    for (let i = 0; i < 2; i++) await cluster.commands.go();
-    await cluster.close();`;
+    const unlessLate = (error) => { if (error.code !== 'LATE_WORK') throw error; };
+    for (let i = 0; i < 2; i++) await cluster.commands.go().catch(unlessLate);
+    await cluster.close().catch(unlessLate);`;
   return spawnSync(process.execPath, [...flags, '--input-type=module', '-e', program], {
     cwd: import.meta.dirname,
     encoding: 'utf8',
@@ -31,7 +32,7 @@ describe('an unhandled rejection', function () {
     "Promise.resolve().then(() => [1].forEach(async (ms) => context.after(ms, 'go')))",
   ])
     it(`causes a warning if ${statement} fails in it`, () => {
-      const { status, stderr } = run(statement);
+      const { status, stderr } = run(`setImmediate(() => ${statement})`);
       expect(stderr).to.include('DROPPED_PROMISE');
       expect(status).to.equal(0);
     });
@@ -41,7 +42,7 @@ describe('an unhandled rejection', function () {
   });
 
   it('still ends the process for any other error', () => {
-    const body = "Promise.resolve().then(() => { db.delete(t).execute(); Promise.reject(new Error('other')); })";
+    const body = "setImmediate(() => { db.delete(t).execute(); Promise.reject(new Error('other')); })";
     expect(run(body, '--unhandled-rejections=warn').status).to.equal(0);
     const { status, stderr } = run(body);
     expect(stderr).to.include('Error: other');

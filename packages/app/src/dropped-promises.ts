@@ -1,21 +1,25 @@
 // Commands and migrations are synchronous. One that drops a promise, as Drizzle's `execute()` returns it, does not get
 // its error, and the unhandled rejection would end all members at once.
+// The leader of a log of changes uses `CommandPromises` for commands. For all other calls,
 // `handlePromises` covers any error of a promise that a call creates. It cannot see one that a timer or a continuation
 // creates later, so `warnIfUnhandled` covers lol's own errors in those.
 // Deno does not export `promiseHooks` by name, and such an import would keep all of `lolraft` from loading there.
+import { AsyncLocalStorage } from 'node:async_hooks';
 import v8 from 'node:v8';
-import { printable, RaftError } from '@lolraft/raft-core/client/internal';
-import { errorMessage, errorStack } from './errors.js';
+import { type AppError, printable, RaftError } from '@lolraft/raft-core/client/internal';
+import { bugError, errorMessage, errorStack } from './errors.js';
 
 export const PROMISE_ADVICE = 'use no promise, and end a statement of Drizzle with run(), not execute() or then()';
 
+type OnCreated = (promise: Promise<unknown>, parent: Promise<unknown> | undefined) => void;
+
 /** Receives the new promises while a function of the app runs. */
-let created: Promise<unknown>[] | undefined;
+let onCreated: OnCreated | undefined;
 let isHooked = false;
 
 /** Switching the hook is slow, so all calls of a synchronous batch share it. */
 function hookUntilNextMicrotask(): void {
-  const stop = v8.promiseHooks.onInit((promise) => void created?.push(promise)) as () => void;
+  const stop = v8.promiseHooks.onInit((promise, parent) => onCreated?.(promise, parent)) as () => void;
   void Promise.resolve().then(() => {
     isHooked = false;
     stop();
@@ -40,16 +44,26 @@ export function handlePromises<T>(
   onRejected: (error: unknown) => void,
   promises: Promise<unknown>[] = [],
 ): T {
+  try {
+    return observePromises(run, (promise) => void promises.push(promise));
+  } finally {
+    if (promises.length > 0)
+      observePromises(() => {
+        // Unlike `catch`, this cannot throw for a subclass of Promise.
+        for (const promise of promises) void Promise.resolve(promise).catch(onRejected);
+      }, undefined);
+  }
+}
+
+/** Calls `run`, and passes each promise that it creates to `listener`. */
+export function observePromises<T>(run: () => T, listener: OnCreated | undefined): T {
   if (!isHooked) hookUntilNextMicrotask();
-  const outer = created;
-  created = promises;
+  const outer = onCreated;
+  onCreated = listener;
   try {
     return run();
   } finally {
-    created = undefined;
-    // Unlike `catch`, this cannot throw for a subclass of Promise.
-    for (const promise of promises) void Promise.resolve(promise).catch(onRejected);
-    created = outer;
+    onCreated = outer;
   }
 }
 
@@ -66,6 +80,21 @@ let isListening = false;
 export function warnIfUnhandled<E>(error: E): E {
   if (error instanceof Error) marked.add(error);
   if (!isListening) listen();
+  return error;
+}
+
+/** Learns of each use of a command's state or context after its end, even if the app catches the error. */
+export interface LateUseListener {
+  onLateUse(error: AppError): void;
+}
+
+/** All calls share one database object, so only the asynchronous context names the command that uses it late. */
+export const databaseUser = new AsyncLocalStorage<LateUseListener>();
+
+/** The error for a use of the state or the context after its call. */
+export function lateUse(message: string, listener = databaseUser.getStore()): AppError {
+  const error = warnIfUnhandled(bugError('OUTSIDE_COMMAND', message));
+  listener?.onLateUse(error);
   return error;
 }
 

@@ -4,7 +4,7 @@ export { Replica, type ReplicaOptions } from './host/replica.js';
 export type { LocalReport } from './group/call-counts.js';
 export { hostedApp } from './host/host-app.js';
 export { Workers } from './host/workers.js';
-export { checkRuntime, warnIfUnhandled } from './dropped-promises.js';
+export { checkRuntime, lateUse, warnIfUnhandled } from './dropped-promises.js';
 export { type BackupContents, encodeBackup } from './machine/backup.js';
 export {
   type CarriedCounts,

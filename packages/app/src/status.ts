@@ -81,6 +81,8 @@ export interface AppReport extends AppStatus {
   readonly lackedMigrations?: Readonly<Record<string, number>>;
   /** At the leader: the kinds and names of the due tasks whose name or input its code does not accept. */
   readonly waitingTasks?: readonly string[];
+  /** The commands whose work has failed after their end, since the start of this node. */
+  readonly lateCommands?: readonly string[];
 }
 
 /** One count for each kind and name, sorted by them. */
@@ -124,6 +126,7 @@ export function combineReports(reports: readonly AppReport[]): AppReport {
   const clockProblem = reports.find((report) => report.clockProblem !== undefined)?.clockProblem;
   const switchProblem = reports.find((report) => report.switchProblem !== undefined)?.switchProblem;
   const waitingTasks = [...new Set(reports.flatMap((report) => report.waitingTasks ?? []))];
+  const lateCommands = [...new Set(reports.flatMap((report) => report.lateCommands ?? []))];
   // The highest count comes last, and so replaces the others of its member.
   const lacked = reports
     .flatMap((report) => Object.entries(report.lackedMigrations ?? {}))
@@ -144,6 +147,7 @@ export function combineReports(reports: readonly AppReport[]): AppReport {
     ...(uses.length > 0 && { memory: uses.reduce((sum, { used }) => ({ ...sum, used: sum.used + used })) }),
     ...(limits.length > 0 && { limits: Object.fromEntries(limits) }),
     ...(waitingTasks.length > 0 && { waitingTasks }),
+    ...(lateCommands.length > 0 && { lateCommands }),
     ...(lacked.length > 0 && { lackedMigrations: Object.fromEntries(lacked) }),
     ...(build !== undefined && { build }),
     ...(clockProblem !== undefined && { clockProblem }),

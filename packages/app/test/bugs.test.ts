@@ -102,7 +102,7 @@ describe('an unexpected error', () => {
     cluster.replicaOptions = { onError: (error) => void errors.push(error) };
     await cluster.start();
     expect((await rejection(cluster.client.commands.checked(1))).appCode).to.equal('INVALID_INPUT');
-    await cluster.client.commands.drops();
+    expect((await rejection(cluster.client.commands.drops())).appCode).to.equal('COMMAND_FAILED');
     await cluster.pass(1_000);
     expect(errors).to.deep.equal([BUG, BUG]);
   });

@@ -1,3 +1,4 @@
+import { asReleased } from '../src/define-app.js';
 import { deepStrictEqual } from 'node:assert';
 import { setImmediate } from 'node:timers/promises';
 import { AppError } from '@lolraft/raft-core';
@@ -131,10 +132,10 @@ describe('a command that fails changes nothing', () => {
 });
 
 // Mocha fails the run at an unhandled rejection.
-describe('a promise that a command drops', () => {
+describe('a promise that a command drops in a log of calls', () => {
   it('ends no node, and is attributed to its own command', async () => {
     const drop = (_: unknown, text: string) => [Promise.reject(new Error(text))].length;
-    const log = new TestLog(defineApp({ name: 'test', state: () => ({}), commands: { a: drop, b: drop } }));
+    const log = new TestLog(asReleased(defineApp({ name: 'test', state: () => ({}), commands: { a: drop, b: drop } })));
     expect([log.call('a', 'first'), log.call('b', 'second')]).to.deep.equal([1, 1]);
     await setImmediate();
     expect(log.lines.join()).to.match(/a promise of the command a has failed \(first.*b has failed \(second/s);
@@ -164,7 +165,7 @@ describe('the state', () => {
     let kept!: { state: State; context: Context; row: Row };
     const log = running((state, context) => void (kept = { state, context, row: rowOf(state, 'a') }));
     log.call('run');
-    kept.state.total = 5;
+    expect(thrown(() => (kept.state.total = 5)).appCode).to.equal('OUTSIDE_COMMAND');
     kept.row.n = 5;
     expect(thrown(() => kept.state.rows.set('b', 1)).appCode).to.equal('OUTSIDE_COMMAND');
     expect(thrown(() => kept.context.after(1, 'seed')).appCode).to.equal('OUTSIDE_COMMAND');

@@ -177,7 +177,11 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     { project: 'apps/kvs', only: /^service\/checkpointer\b/, sources: /\/checkpointer/ },
     { project: 'apps/lock', only: /^service\/(session-keeper|leadership|deadlines)\b/, sources: /\/parts\// },
     { project: 'apps/kvs', only: /^service\b/, sources: /\/parts\// },
-    { project: 'packages/app', only: /^(changes|newer-callers)\b/, sources: /\/(changes\/|requests|scheduler)/ },
+    {
+      project: 'packages/app',
+      only: /^(changes|newer-callers)\b/,
+      sources: /\/(changes\/|requests|scheduler|command-promises)/,
+    },
     { project: 'packages/app', only: /^effect-keys\b/ },
     { project: 'packages/sharding', only: /^backup\/effects\b/, sources: /\/(handler-runs|shard-replica)/ },
     { project: 'packages/sharding', only: /^backup\/versions\b/, sources: /\/shards\// },

@@ -4,6 +4,7 @@ import {
   columnErrors,
   type Environment,
   hasDeadline,
+  lateUse,
   type RunningQuery,
   synchronous,
   warnIfUnhandled,
@@ -289,8 +290,7 @@ export class AppDatabase implements Database {
 
   #attempt<T>(run: (call: Call) => T): T {
     const call = running?.call;
-    if (call === undefined)
-      throw warnIfUnhandled(bugError('OUTSIDE_COMMAND', 'the database was used after its command or query had ended'));
+    if (call === undefined) throw lateUse('the database was used after its command or query had ended');
     if (call.failure !== undefined) throw call.failure;
     checkDeadline();
     const { rowDigest } = this.#current;

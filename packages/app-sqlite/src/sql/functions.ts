@@ -176,10 +176,10 @@ export class Functions {
     this.onCall?.();
     if (length > MAX_RANDOM_BYTES) throw this.#refused(`randomblob(${length})`, 'the limit is 4 MiB');
     this.#markTimed();
-    const { seed, index = 0 } = this.#environment;
+    const { seed, index = 0, seedIndex = index } = this.#environment;
     if (seed === undefined) return randomBytes(length);
     return createHash('shake256', { outputLength: length })
-      .update(`${seed} ${index} ${this.draws++}`)
+      .update(`${seed} ${seedIndex} ${this.draws++}`)
       .digest();
   }
 }

@@ -46,6 +46,8 @@ export class TestReplica implements AsyncDisposable {
   readonly responses: Uint8Array[] = [];
   /** The limit of an entry with changes. */
   maxBytes = 2 ** 21;
+  /** As in a group, a write that has to wait keeps its buffer. */
+  #waiting: readonly [Call, Uint8Array] | undefined;
 
   constructor(app: DeclaredApp, storage: 'file' | 'memory' = 'file', sqlite = BINDING) {
     try {
@@ -92,7 +94,10 @@ export class TestReplica implements AsyncDisposable {
     for (const call of calls) {
       const { maxBytes } = this;
       const slot = { index: appliedIndex + entries.length + 1, term: 1, appliedIndex, isIdle: true, maxBytes };
-      const payload = evaluator.evaluate(encodeMessage(this.#headerOf(call), inputOf(call)), slot);
+      const message =
+        this.#waiting?.[0] === call ? this.#waiting[1] : encodeMessage(this.#headerOf(call), inputOf(call));
+      const payload = evaluator.evaluate(message, slot);
+      this.#waiting = payload === undefined ? [call, message] : undefined;
       if (payload === undefined) break;
       entries.push({ index: slot.index, term: 1, time: 0, payload });
     }

@@ -96,7 +96,7 @@ export class ChangeLog {
     if (changes.base === undefined || changes.base !== meta.base) return staleResponse();
     const { state, result, error, sequence = meta.sequence } = changes;
     const now = dateAfter(meta, entry);
-    const info = { index, now: changes.now ?? now, seed: entry.seed, key: undefined };
+    const info = { index, now: changes.now ?? now, seed: entry.seed, seedIndex: changes.seedIndex, key: undefined };
     const name = entry.type === 'command' || entry.type === 'fire' ? entry.name : undefined;
     const statements = own?.statements ?? state;
     if (engine === undefined) {

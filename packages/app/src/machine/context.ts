@@ -3,7 +3,7 @@ import type { LimitedCall } from '../guard/call-limits.js';
 import type { Context, DeclaredApp, EmitOptions } from '../declaration.js';
 import { bugError, invalidValue } from '../errors.js';
 import { encodeTaskInput, type Task, type Tasks } from './tasks.js';
-import { warnIfUnhandled } from '../dropped-promises.js';
+import { lateUse, type LateUseListener } from '../dropped-promises.js';
 import { sortProperties } from '../state/codec.js';
 import { checkDeadline } from '../deadline.js';
 import { copyString } from '../state/copy-string.js';
@@ -67,6 +67,7 @@ export class CommandScope {
   /** For a timer's command: how many tasks it has added, by what their ids derive from. */
   #counts: Map<string, number> | undefined;
   #hasEnded = false;
+  #lateUseListener: LateUseListener | undefined;
 
   /** @param commands the names of the commands in force. */
   constructor(app: DeclaredApp, commands: readonly string[], tasks: Tasks, info: CommandInfo) {
@@ -123,14 +124,14 @@ export class CommandScope {
     changes.set(id, task);
   }
 
-  end(): void {
+  end(lateUseListener?: LateUseListener): void {
+    this.#lateUseListener = lateUseListener;
     this.#hasEnded = true;
   }
 
   #checkOpen(): void {
     checkDeadline();
-    if (this.#hasEnded)
-      throw warnIfUnhandled(bugError('OUTSIDE_COMMAND', 'the context was used after its command had ended'));
+    if (this.#hasEnded) throw lateUse('the context was used after its command had ended', this.#lateUseListener);
   }
 
   /** SHA-256 in counter mode, so that one number or id does not reveal another. */

@@ -8,6 +8,7 @@ import type {
   SnapshotSource,
   StoredSnapshot,
 } from '@lolraft/raft-core';
+import type { LateUseListener } from '../dropped-promises.js';
 import type { DeclaredApp } from '../declaration.js';
 import type { ThreadLimit } from '../guard/call-limits.js';
 import type { DatabaseSchema, SqlStep } from '../state/database.js';
@@ -27,8 +28,11 @@ export interface StateTransaction {
   commit(): StoredState | undefined;
   /** For a database, in a log of calls: the bytes that a log of changes would need for the statements so far. */
   readonly statementBytes?: (() => number) | undefined;
-  /** Drops changes that are not committed. A throw is a failure of this node, and never becomes a response. */
-  end(): void;
+  /**
+   * Drops changes that are not committed. A throw is a failure of this node, and never becomes a response.
+   * @param listener only a state in memory needs it.
+   */
+  end(listener?: LateUseListener): void;
 }
 
 /** A command on a database whose writes are recorded. */
@@ -57,6 +61,8 @@ export interface Environment {
   /** Undefined in a query, whose random numbers need not repeat. */
   readonly seed?: string;
   readonly index?: number;
+  /** See `Evaluated.seedIndex`. Default: `index`. */
+  readonly seedIndex?: number | undefined;
   /** In a command: returns a function that undoes the changes of timers and effects from now on. */
   readonly savepoint?: () => () => void;
   readonly query?: RunningQuery;

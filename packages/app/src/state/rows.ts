@@ -8,7 +8,7 @@ import { decodeKey, type Key } from './keys.js';
 import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached, isUnchanged } from './row-cache.js';
 import { bugError, errorMessage, invalidValue } from '../errors.js';
-import { warnIfUnhandled } from '../dropped-promises.js';
+import { lateUse, type LateUseListener } from '../dropped-promises.js';
 import { checkDeadline } from '../deadline.js';
 
 /** The access rights of a command or query to the tables of the state. */
@@ -18,6 +18,7 @@ export interface Access {
   /** On shards: the key of the call. Only the rows of this key can be used. */
   readonly shardKey: string | undefined;
   readonly reads: ReadSet | undefined;
+  lateUseListener?: LateUseListener | undefined;
 }
 
 const ROWS_PER_STEP = 32;
@@ -72,6 +73,11 @@ export class Rows {
     return this.#tree;
   }
 
+  /** The rows that the app has got or set. */
+  get decoded(): ReadonlyMap<string, unknown> {
+    return this.#decoded;
+  }
+
   /** Whether all rows may be scanned now. */
   get isListable(): boolean {
     return this.#access?.mode !== 'ended' && this.#access?.shardKey === undefined;
@@ -80,9 +86,7 @@ export class Rows {
   #readable(): RowTree {
     checkDeadline();
     if (this.#access?.mode === 'ended')
-      throw warnIfUnhandled(
-        bugError('OUTSIDE_COMMAND', 'a Table of the state was used after its command or query had ended'),
-      );
+      throw lateUse('a Table of the state was used after its command or query had ended', this.#access.lateUseListener);
     return this.#tree;
   }
 

@@ -1,5 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Stepwise } from '@lolraft/raft-core/internal';
 import { checkDeadline } from '../deadline.js';
+import { lateUse, type LateUseListener } from '../dropped-promises.js';
 import type { StateChanges } from './changes.js';
 import { INSPECT, type Owners, showLazyState } from './check-value.js';
 import type { FieldValues, Part } from './fields.js';
@@ -38,9 +40,9 @@ export class Transaction {
   ) {
     const { fields, tables } = stored;
     this.#stored = stored;
-    this.#access = { mode, shardKey, reads };
+    this.#access = { mode, shardKey, reads, lateUseListener: undefined };
     if (tables.size > 0) this.state = new Proxy<FieldValues>(newTarget(), new Traps(this));
-    else if (fields.isSplit || reads !== undefined || hasLimit) this.state = this.expand({});
+    else if (fields.isSplit || reads !== undefined || hasLimit || mode === 'evaluate') this.state = this.expand({});
     else {
       this.#getters = new Map();
       this.state = (fields.parts[0] as Part).decode();
@@ -101,6 +103,9 @@ export class Transaction {
 
   #valuesOf(part: Part): FieldValues {
     checkDeadline();
+    // Only a command of a log of changes ends with a listener. A log of calls must replay without this error.
+    if (this.#access.lateUseListener !== undefined)
+      throw lateUse('a field of the state was used after its command had ended', this.#access.lateUseListener);
     let values = this.#values.get(part);
     if (values === undefined) this.#values.set(part, (values = part.decode()));
     return values;
@@ -140,6 +145,26 @@ export class Transaction {
     return new Draft(this.state, fields, used, owners).changes(false);
   }
 
+  /**
+   * Returns a function that tells whether the app has changed the state since now. No getter sees the change of a row
+   * or of a field's object that the app already has.
+   */
+  watchValues(): () => boolean {
+    const copy = (): unknown => {
+      const properties = Object.entries(Object.getOwnPropertyDescriptors(this.state));
+      const rows = [...this.#tables.values()].map((table) => rowsOf(table).decoded);
+      const own = properties.map(([name, { value }]): unknown => [name, value instanceof Table || value]);
+      try {
+        return structuredClone([own, [...this.#values.values()], rows]);
+      } catch {
+        // A value such as a proxy cannot be copied. That alone must not fail a command.
+        return undefined;
+      }
+    };
+    const before = copy();
+    return () => !isDeepStrictEqual(before, copy());
+  }
+
   /** Stores the result of a migration. A failure leaves the stored trees half changed. */
   commitInSteps(state: unknown): Stepwise<StoredState> {
     return storeInSteps(this.#stored, this.changesInSteps(state));
@@ -163,7 +188,8 @@ export class Transaction {
   }
 
   /** Changes that are not committed are dropped. */
-  end(): void {
+  end(lateUseListener?: LateUseListener): void {
+    this.#access.lateUseListener = lateUseListener;
     this.#access.mode = 'ended';
   }
 }

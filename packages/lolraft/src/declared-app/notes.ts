@@ -49,11 +49,15 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
     names.length === 0
       ? undefined
       : `calls often block a node (${names.join(', ')}): add an index, split their work, or see docs/bugs.md`;
+  const late = ({ lateCommands }: AppReport): string | undefined =>
+    lateCommands &&
+    `work of commands has failed after their end (${lateCommands.join(', ')}), so they may have stored only a part: ` +
+      'use the state only synchronously, and emit an effect for later work';
   const unlimited = (failure: string | undefined): string | undefined =>
     failure && `calls have no time limits until their thread has started again (${failure}): see docs/bugs.md`;
   const warnings = [
     { name: 'watchdog', problem: () => unlimited(Watchdog.failure) },
-    { name: 'calls', problem: () => blocking(local.localReport().oftenBlocking) },
+    { name: 'calls', problem: () => late(statusOf()) ?? blocking(local.localReport().oftenBlocking) },
     { name: 'migration', problem: () => (hasFailed(statusOf()) ? migration() : undefined) },
     { name: 'tasks', problem: () => waiting(statusOf()) ?? (statusOf().failures === 0 ? undefined : tasks) },
     { name: 'sqlite', problem: () => (new Set(Object.values(statusOf().sqlite ?? {})).size > 1 ? mix : undefined) },

@@ -1,6 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { DeclaredApp } from '@lolraft/app';
 import {
+  errorMessage,
   decodeMessage,
   isMessage,
   type MigrationReport,
@@ -56,6 +57,8 @@ export class Cluster {
   readonly #running = new Set<{ readonly name: string; readonly done: Promise<unknown> }>();
   /** The first missed change of a watch that no call has reported yet. */
   #violation: AppTestError | undefined;
+  /** `Runner.lateErrors` of each node, also of replaced ones. */
+  readonly #lateErrors: Map<string, unknown>[] = [];
   /** The tail of the queue of checks, advances and deploys, which run one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
   #hasUncheckedCall = false;
@@ -228,7 +231,12 @@ export class Cluster {
   #factory(app: DeclaredApp, workers: Workers): () => Instance {
     const { seed, log, sqlite } = this.#settings;
     const { calls } = this.#trial;
-    return () => new Instance(app, { clock: this.clock, workers, seed, log, calls, sqlite, isSharded: this.isSharded });
+    const options = { clock: this.clock, workers, seed, log, calls, sqlite, isSharded: this.isSharded };
+    return () => {
+      const instance = new Instance(app, options);
+      this.#lateErrors.push(instance.replica.machine.runner.lateErrors);
+      return instance;
+    };
   }
 
   /** Returns the error if the new code has not come into force. */
@@ -269,6 +277,13 @@ export class Cluster {
   }
 
   #throwViolation(): void {
+    for (const errors of this.#lateErrors) {
+      for (const [name, cause] of errors) {
+        const message = `work of the command ${name} has failed after its end: ${errorMessage(cause)}`;
+        this.#violation ??= new AppTestError('LATE_WORK', message, { cause });
+      }
+      errors.clear();
+    }
     const violation = this.#violation;
     this.#violation = undefined;
     if (violation !== undefined) throw violation;

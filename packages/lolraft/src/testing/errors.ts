@@ -5,6 +5,7 @@ import { errorMessage } from '@lolraft/app/internal';
  *
  * - `NODES_DIFFER`: Two nodes have different results or states. The message names the command and both values.
  * - `MISSED_CHANGE`: The result of a watched query depends on something outside the state.
+ * - `LATE_WORK`: After a command had ended, its state was used, or its promise was rejected and had no handler.
  * - `TIMEOUT`: A handler does not finish, or a timer keeps firing.
  * - `MIGRATION_FAILED`: The migration has thrown the `cause`, or the new or the old build does not fit the data.
  * - `NODE_FAILED`: A node cannot run the code, or cannot store the state.
@@ -13,7 +14,14 @@ import { errorMessage } from '@lolraft/app/internal';
  */
 export class AppTestError extends Error {
   override readonly name = 'AppTestError';
-  readonly code: 'MISSED_CHANGE' | 'NODES_DIFFER' | 'MIGRATION_FAILED' | 'NODE_FAILED' | 'LIMIT_EXCEEDED' | 'TIMEOUT';
+  readonly code:
+    | 'MISSED_CHANGE'
+    | 'LATE_WORK'
+    | 'NODES_DIFFER'
+    | 'MIGRATION_FAILED'
+    | 'NODE_FAILED'
+    | 'LIMIT_EXCEEDED'
+    | 'TIMEOUT';
 
   /** @internal */
   constructor(code: AppTestError['code'], message: string, options: { readonly cause?: unknown } = {}) {

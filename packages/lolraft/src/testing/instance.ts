@@ -82,9 +82,12 @@ export class Instance {
   #recording(app: Replica['app']): Replica['app'] {
     const { entryEvaluator: evaluator } = app;
     if (evaluator === undefined) return app;
+    let last: Uint8Array | undefined;
     const entryEvaluator: typeof evaluator = {
       evaluate: (payload, slot) => {
-        this.#record(payload, slot.index);
+        // A write that has to wait comes again.
+        if (payload !== last) this.#record(payload, slot.index);
+        last = payload;
         return evaluator.evaluate(payload, slot);
       },
       placeholder: (payload) => evaluator.placeholder(payload),

@@ -22,6 +22,7 @@ const commands = {
   signUp: (state: { users: number }, text: unknown) =>
     String(text).startsWith('{') ? JSON.parse(`[secret${text}`) : ++state.users,
   note: (_state: object, _text: string) => undefined,
+  reject: (_state: object, text: string) => void Promise.reject(new Error(text)),
 };
 const definition = { name: 'users', state: () => ({ users: 0 }), input: { signUp: password }, commands };
 
@@ -69,6 +70,7 @@ describe('a private input', () => {
       expect(error).to.include({ appCode: 'COMMAND_FAILED' });
       expect(error.message).to.include('secret');
     }
+    expect((await failure(node.commands.reject('secret', { idempotencyKey: 'e' }))).message).to.include('secret');
     // A snapshot has the responses that sessions store.
     await node.raft.takeSnapshot();
     expect(contentsOf(nodes.path('n1'))).not.to.include('secret');

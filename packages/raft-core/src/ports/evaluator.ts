@@ -18,7 +18,7 @@ export interface EntrySlot {
  */
 export interface Evaluator {
   /**
-   * @param payload the result of `RaftApp.prepareEntry`.
+   * @param payload the result of `RaftApp.prepareEntry`. It is the same object in each turn, but its slot may rise.
    * @returns the bytes that enter the log. Undefined keeps this and all later writes queued until a later turn.
    */
   evaluate(payload: Uint8Array, slot: EntrySlot): Uint8Array | undefined;

@@ -165,6 +165,8 @@ export function appOf(build: Build, inSqlite: boolean, fail: (message: string) =
       store(state, row, input.kind === 'large' && !isDeterministic ? text.padEnd(MAX_ENTRY_BYTES) : text);
       const loop = input.kind === 'throws' && input.id.endsWith('f') ? () => lastRows(state, 1) : undefined;
       onRun?.({ kind, name: `${kind === 'timer' ? kind : 'add'}${number}`, input, token, loop });
+      // The leader holds such a command, while other entries take its slot.
+      if (!isDeterministic && /[0-3]$/.test(input.id)) void Promise.resolve();
       if (input.kind === 'plain') return row;
       context.after(200 * variant, `timer${number}`, { id: `timer of ${token}`, kind: 'plain' });
       context.emit(`effect${number}`, token);

@@ -8,6 +8,7 @@ const FITS = 'rule 29';
 const LIMITS = 'rule 31';
 const NEWER = 'rule 30';
 const SQL = 'the rules of operator-sql.ts';
+const HELD = 'the rules of command-promises.ts';
 const UNAPPLIED = 'rule 23';
 
 /** Faults of apps that replicate changes. */
@@ -28,6 +29,27 @@ export const CHANGES: readonly Mutant[] = [
   app('sql-is-always-allowed', SQL, 'machine/operator-sql', 'if (!isAllowed)', 'if (isAllowed && !isAllowed)'),
   sqlite('sql-commits-any-count', SQL, 'sql/operator-sql', 'count.rows === expected', 'expected !== undefined'),
   app('private-input-is-logged', 'private inputs', 'changes/working-state', '{ inputLength: 0 }', '{ kept: input }'),
+  app(
+    'command-is-not-held',
+    HELD,
+    'changes/evaluator',
+    'evaluated.settled === undefined',
+    'evaluated.settled !== null',
+  ),
+  app(
+    'held-entry-keeps-its-first-slot',
+    HELD,
+    'changes/evaluator',
+    'evaluated.base = baseAfter(slot)',
+    'baseAfter(slot)',
+  ),
+  app(
+    'late-use-fails-no-command',
+    HELD,
+    'machine/command-promises',
+    'if (this.isWatching) this.#failure ??= { error };',
+    'if (this.isWatching) return;',
+  ),
   app('stale-changes-are-applied', BASE, 'changes/change-log', ' || changes.base !== meta.base', ''),
   app(
     'queries-see-the-working-state',

@@ -75,8 +75,8 @@ export const SQLITE: readonly Mutant[] = [
     'sqlite-random-numbers-are-local',
     'replicas apply alike',
     'sql/functions',
-    '${seed} ${index}',
-    '${Math.random()} ${index}',
+    '${seed} ${seedIndex}',
+    '${Math.random()} ${seedIndex}',
   ),
   one(
     'sqlite-a-query-writes',
