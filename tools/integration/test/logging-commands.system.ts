@@ -61,6 +61,6 @@ describe('commands that log and end spans', function () {
       // The last exports fail too.
       await Promise.allSettled([traces.shutdown(), logs.shutdown()]);
       expect([await node.queries.n(), runs]).to.deep.equal([COMMANDS, COMMANDS]);
-      expect(JSON.stringify(await node.health())).not.to.include('after their end');
+      expect(JSON.stringify(node.health())).not.to.include('after their end');
     });
 });

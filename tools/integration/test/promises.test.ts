@@ -42,7 +42,9 @@ function start(name: string, use: () => unknown): void {
 
 async function expectOutcomes(call: (name: string) => Promise<unknown>): Promise<void> {
   runs.length = 0;
-  const codes = await Promise.all(NAMES.map((name) => call(name).then(ignore, (error: AppError) => error.appCode)));
+  const codes = await Promise.all(
+    NAMES.map((name) => call(name).then(ignore, (error: unknown) => (error as AppError).appCode)),
+  );
   expect(codes).to.deep.equal(CODES);
   expect(runs).to.have.members(NAMES);
 }
@@ -169,7 +171,7 @@ describe('a hold', function () {
   it('delays no shutdown, and its command is stored if it is acknowledged', async () => {
     await using cluster: Nodes = new LocalCluster();
     const node = await leaderOf(cluster, 'n1');
-    const stopped = Promise.withResolvers<void>();
+    const stopped = Promise.withResolvers<unknown>();
     during = () => stopped.resolve(cluster.stop('n1'));
     const [outcome] = await Promise.all([node.commands.add('held').catch(ignore), stopped.promise]);
     const list = await cluster.adopt(await startNode({ ...cluster.options('n1'), app })).queries.list();
@@ -201,7 +203,7 @@ describe('work that outlasts its command', function () {
   });
 
   it('is a problem in the status, under the name of its command, if it uses SQLite', async () => {
-    const gate = Promise.withResolvers<void>();
+    const gate = Promise.withResolvers<unknown>();
     const used = Promise.withResolvers<unknown>();
     const use = (db: Database) => void gate.promise.then(() => db.prepare('DELETE FROM t').run()).catch(used.resolve);
     const app = defineApp({ name: 'late', state: sqlite('CREATE TABLE t (a)'), commands: { use, other: ignore } });
@@ -210,9 +212,9 @@ describe('work that outlasts its command', function () {
     const node = cluster.adopt(await startNode({ ...cluster.options('n1'), app, sqlite: SQLITE_BINDING }));
     await node.commands.use();
     await node.commands.other();
-    gate.resolve();
+    gate.resolve(undefined);
     expect(await used.promise).to.include({ appCode: 'OUTSIDE_COMMAND' });
-    expect(JSON.stringify(await node.health())).to.include('after their end (use)');
+    expect(JSON.stringify(node.health())).to.include('after their end (use)');
   });
 
   for (const name of ['use', 'reject'] as const) {
@@ -229,7 +231,7 @@ describe('work that outlasts its command', function () {
       const node = cluster.adopt(await startNode({ ...cluster.options('n1'), app }));
       await node.commands[name]();
       await resume();
-      expect(JSON.stringify(await node.health())).to.include(`after their end (${name})`);
+      expect(JSON.stringify(node.health())).to.include(`after their end (${name})`);
     });
   }
 });
