@@ -62,7 +62,7 @@ type Method<Input, Options, Result> = undefined extends Input
  * - `TOO_MANY_KEYS`: The results of idempotency keys have reached their limit. Retry when some have expired.
  * - `OTHER_SHARD`: On shards, the call has used a row outside of its shard key.
  * - `KEY_TOO_LARGE`: On shards, the rows or the timers and effects of one shard key would exceed their limit.
- * - `OUTSIDE_COMMAND`: A query has tried to change a table, or a table or context was used after its command.
+ * - `OUTSIDE_COMMAND`: A query has tried to change a table, or the state or context was used after its command.
  * - `UNKNOWN_COMMAND`, `UNKNOWN_QUERY`, `UNKNOWN_EFFECT`: The code in force has no such name.
  * - `UNKNOWN_FAILURE`: No failed timer or effect has this key.
  * - `UNKNOWN_TASK`: `drop` has found no timer, effect or cron job with this key.
