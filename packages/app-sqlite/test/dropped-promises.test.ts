@@ -21,27 +21,41 @@ const MISTAKES: Record<string, (db: BetterSQLite3Database) => unknown> = {
 };
 
 // Mocha fails the run at an unhandled rejection.
-describe('a held command', () => {
-  it('stores the random numbers that it has seen, although its entry gets a later index', async () => {
+describe('a held command whose entry gets a later index', () => {
+  /** Returns the number of its runs, and by how much the index of its random numbers precedes that of its entry. */
+  async function displaced(clusterVersion: number, value: string): Promise<[runs: number, distance: number]> {
+    let runs = 0;
     const app = defineApp({
       name: 'a',
       state: sqlite('CREATE TABLE r (n)'),
       commands: {
         draw(db) {
-          void Promise.resolve();
-          return db.prepare('INSERT INTO r VALUES (hex(randomblob(8))) RETURNING n').get();
+          void Promise.resolve(runs++);
+          return db.prepare(`INSERT INTO r VALUES (${value}) RETURNING n`).get();
         },
         read: (db) => db.prepare('SELECT n FROM r').get(),
       },
     });
     await using test = new TestReplica(app, 'memory');
+    test.clusterVersion = clusterVersion;
     await test.batch(['read', undefined]);
     const call = ['draw', undefined] as const;
     expect(test.evaluate(call)).to.deep.equal([]);
     // This stands for a check, which takes an index and changes no state.
     test.log.push(test.log.at(-1)!);
     const drawn = await test.batch(call);
+    const { index, payload } = test.log.at(-1)!;
     expect(await test.batch(['read', undefined])).to.deep.equal(drawn);
+    return [runs, index - Number(/"seedIndex":(\d+)/.exec(Buffer.from(payload).toString())?.[1] ?? index)];
+  }
+
+  it('runs once, and stores the random numbers that it has seen', async () => {
+    expect(await displaced(11, 'hex(randomblob(8))')).to.deep.equal([1, 1]);
+  });
+
+  it('runs again only if a member with 0.4.0 would draw other random numbers', async () => {
+    expect(await displaced(10, 'hex(randomblob(8))')).to.deep.equal([2, 0]);
+    expect(await displaced(10, '7')).to.deep.equal([1, 0]);
   });
 });
 

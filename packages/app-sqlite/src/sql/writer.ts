@@ -151,6 +151,7 @@ export class Writer {
         if (call.hasWritten !== true) return undefined;
         return [this.#writtenDigest, recording.steps] satisfies RecordedCommand;
       },
+      hasDrawn: () => this.#functions.draws > 0,
     });
   }
 

@@ -72,6 +72,7 @@ export class Evaluation implements DatabaseEvaluation {
     return {
       state: transaction.state,
       recorded: () => transaction.recorded(),
+      hasDrawn: () => transaction.hasDrawn(),
       commit: () => transaction.commit(),
       end: () => {
         try {

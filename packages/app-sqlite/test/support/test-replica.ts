@@ -46,6 +46,7 @@ export class TestReplica implements AsyncDisposable {
   readonly responses: Uint8Array[] = [];
   /** The limit of an entry with changes. */
   maxBytes = 2 ** 21;
+  clusterVersion = 11;
   /** As in a group, a write that has to wait keeps its buffer. */
   #waiting: readonly [Call, Uint8Array] | undefined;
 
@@ -92,8 +93,9 @@ export class TestReplica implements AsyncDisposable {
     const appliedIndex = this.log.length;
     const entries: AppliedCommand[] = [];
     for (const call of calls) {
-      const { maxBytes } = this;
-      const slot = { index: appliedIndex + entries.length + 1, term: 1, appliedIndex, isIdle: true, maxBytes };
+      const { maxBytes, clusterVersion } = this;
+      const index = appliedIndex + entries.length + 1;
+      const slot = { index, term: 1, appliedIndex, isIdle: true, maxBytes, clusterVersion };
       const message =
         this.#waiting?.[0] === call ? this.#waiting[1] : encodeMessage(this.#headerOf(call), inputOf(call));
       const payload = evaluator.evaluate(message, slot);

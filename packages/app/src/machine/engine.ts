@@ -42,6 +42,8 @@ export interface RecordedTransaction extends StateTransaction {
    * A throw fails the command.
    */
   recorded(): object | undefined;
+  /** Whether a statement has drawn a random number. */
+  hasDrawn(): boolean;
 }
 
 /** The commands that a leader evaluates in one turn of the event loop. Each sees the changes of the earlier ones. */

@@ -8,6 +8,8 @@ export interface EntrySlot {
   readonly isIdle: boolean;
   /** The size of the largest payload. */
   readonly maxBytes: number;
+  /** That of the last configuration in the log. Default: 0. */
+  readonly clusterVersion?: number;
 }
 
 /**

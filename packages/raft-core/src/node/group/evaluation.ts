@@ -107,7 +107,7 @@ export class Evaluation {
 
   /** Undefined ends the batch. */
   #evaluate(write: PendingProposal, { session, sequence, payload }: Proposal, index: number): Uint8Array | undefined {
-    const { host, applier } = this.#deps;
+    const { host, applier, consensus } = this.#deps;
     const call = `${session} ${sequence}`;
     // The changes of a skipped entry would make all later ones in flight stale.
     if (session !== 0 && (this.#inFlight.has(call) || applier.sessions.skips(session, sequence)))
@@ -118,6 +118,7 @@ export class Evaluation {
       appliedIndex: applier.applied,
       isIdle: !applier.busy,
       maxBytes: maxPayloadBytes(host),
+      clusterVersion: consensus.state.configuration.clusterVersion,
     });
     if (evaluated === undefined) return undefined;
     const error = this.#refuse(evaluated, payload);
