@@ -1,9 +1,10 @@
 // A new field within an object of `state()` needs a migration. No result of `state()` tells such a field from a key
-// that is computed from the date or the machine, so the rules ask whether the build has changed:
+// that is computed from the date or the machine, so the rules also ask whether the build has changed:
 //
 // 1. Before it serves, a leader records its fields and its `buildId` in the manifest. That is the baseline.
-// 2. A recorded build is never refused, whatever its `state()` returns now.
-// 3. Any other build is refused for a field that neither the baseline nor the stored state has.
+// 2. A build is refused for a field that neither the baseline nor the stored state has.
+// 3. A recorded build may replace the keys of an object: those are computed. It may not just add one, because its id
+//    does not cover the modules that it imports.
 // 4. A leader with 0.4.0 records nothing, so its first change ends the baseline. Without one, no build is refused.
 import type { Meta } from '../machine/snapshot.js';
 import { hasSchema, isTablePath, lacksField, type Manifest, missingFrom } from '../manifest.js';
@@ -41,9 +42,11 @@ export function addedToBaseline(code: Manifest, recorded: Manifest): Manifest {
 
 /** Rules 2 to 4: the fields for which a build is refused. */
 export function missingNestedFields(code: Manifest, { manifest, hasBaseline }: Meta, state: StoredState): string[] {
-  if (manifest === undefined || hasBaseline !== true || hasSchema(code) || isRecorded(code, manifest)) return [];
+  if (manifest === undefined || hasBaseline !== true || hasSchema(code)) return [];
   const added = missingFrom(manifest.fields, code.fields).filter(isNested);
   if (added.length === 0) return [];
   const stored = state.fields.decode();
-  return added.filter((path) => lacksField(stored, path));
+  const gone = isRecorded(code, manifest) ? missingFrom(code.fields, manifest.fields).filter(isNested) : [];
+  const computed = gone.map((path) => path.slice(0, path.lastIndexOf('.') + 1));
+  return added.filter((path) => !computed.some((parent) => path.startsWith(parent)) && lacksField(stored, path));
 }

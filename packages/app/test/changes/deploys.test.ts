@@ -209,6 +209,11 @@ describe('a deploy', () => {
       await cluster.deploy(nested(withFee, 'fee', { addFee: (s) => void (s.settings['fee'] = 2) }));
     });
 
+    it('needs one too if only imported modules have changed', async () => {
+      await using cluster = await Cluster.of(nested({ tax: 1 }));
+      await refuses(cluster, nested(withFee), 'state() has settings.fee');
+    });
+
     it('takes a key with digits for a field too', async () => {
       await using cluster = await Cluster.of(nested({ tax: 1 }));
       await refuses(cluster, nested({ tax: 1, vat19: 19 }, 'vat19'), 'state() has settings.vat19');
@@ -221,7 +226,7 @@ describe('a deploy', () => {
       await cluster.deploy(nested(withFee, 'fee', { other: () => undefined }));
     });
 
-    it('never refuses a build that has led, on any day or machine', async () => {
+    it('does not refuse a build that has led for its computed keys, on any day or machine', async () => {
       await using cluster = await Cluster.of(nested({ monday: 0 }, 'first'));
       await cluster.deploy(nested({ monday: 0 }, 'second'), ['n2']);
       await cluster.deploy(nested({ tuesday: 0 }, 'first'), ['n1']);
