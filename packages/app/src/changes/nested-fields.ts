@@ -42,7 +42,7 @@ export function addedToBaseline(code: Manifest, recorded: Manifest): Manifest {
 
 /** Rules 2 to 4: the fields for which a build is refused. */
 export function missingNestedFields(code: Manifest, { manifest, hasBaseline }: Meta, state: StoredState): string[] {
-  if (manifest === undefined || hasBaseline !== true || hasSchema(code)) return [];
+  if (manifest === undefined || hasBaseline !== true || !isBaseline(code)) return [];
   const added = missingFrom(manifest.fields, code.fields).filter(isNested);
   if (added.length === 0) return [];
   const stored = state.fields.decode();
