@@ -20,10 +20,10 @@ describe('a node with an archive that stops', function () {
     await until(async () => (await listBackups(archive)).length > 0, 'the first backup');
     await append(node, 'main', 'a');
     await holds(node, 'main', 'a');
-    const uploading = Promise.withResolvers<void>();
+    const uploading = Promise.withResolvers<undefined>();
     archive.fault = (name) => {
       if (!name.startsWith('log/')) return undefined;
-      uploading.resolve();
+      uploading.resolve(undefined);
       return 'hang';
     };
     const group = node.raft.host.group('main');
