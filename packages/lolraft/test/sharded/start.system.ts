@@ -76,6 +76,15 @@ describe('start of a sharded app', function () {
     expect((await run('n1', { folder })).host.clusterId).to.equal(restored.host.clusterId);
   });
 
+  it('gives a call the default timeout after a restart without a majority', async () => {
+    nodes.members = await freeMembers(['n1', 'n2', 'n3']);
+    const [first] = await Promise.all([run('n1'), run('n2'), run('n3')]);
+    await first.commands.deposit('ann');
+    await ready(first);
+    for (const id of ['n1', 'n2', 'n3']) await nodes.stop(id);
+    await rejects((await run('n1')).commands.deposit('ann'), { outcome: 'not_applied' });
+  });
+
   it('keeps its replicas if another service starts at the address of a host', async () => {
     nodes.members = await freeMembers(['n1', 'n2', 'n3']);
     const all = await Promise.all([run('n1'), run('n2', { http: 0, statusPage: true }), run('n3')]);

@@ -7,6 +7,7 @@ import { saveBackup } from '../backup/save-backup.js';
 import { ShardClient } from '../client/shard-client.js';
 import { FailureReporter } from '../host/failure-reporter.js';
 import { type ShardComposition, shardComposition } from '../host/shard-composition.js';
+import { HostNote } from '../host/host-note.js';
 import { ShardRuntime } from '../host/shard-runtime.js';
 import type { ShardRuntimeOptions } from '../host/shard-runtime-options.js';
 import { tlsOnly } from '../host/tls-only.js';
@@ -42,8 +43,8 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
     ) => AsyncIterable<SnapshotPart>;
     readonly attach: (host: RaftHost) => Promise<() => Promise<void>>;
   };
-  /** Whether the node has read the map of shards since its start. */
-  readonly knowsMap: () => boolean;
+  /** Whether the host has read a map of shards, also before its last start. */
+  readonly hasSeenMap: (host: RaftHost) => boolean;
   /** The addresses of the hosts that the node knew at its start. */
   readonly endpoints: () => readonly string[];
 }
@@ -84,7 +85,7 @@ export function nodeParts<A extends DeclaredApp>(
     failedMigrations: () => namesText(app.failedMigrations().sort()),
     convertBackup: (backup, warn) => joinShards(backup, app, warn),
     planOfBackup: (converted) => planOfBackup(sharded.app, converted),
-    knowsMap: () => (composed?.directory?.known.epoch ?? 0) > 0,
+    hasSeenMap: (host) => (composed?.directory?.known.epoch ?? 0) > 0 || new HostNote(host).mapId !== undefined,
     endpoints: () => composed?.endpoints ?? [],
     compose({ initial, members, restore, clients, credential, usesTls }) {
       const runtime = new ShardRuntime({
