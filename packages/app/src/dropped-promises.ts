@@ -83,6 +83,8 @@ export function warnIfUnhandled<E>(error: E): E {
   return error;
 }
 
+export const LATE_ADVICE = 'make the helper synchronous, and emit an effect for later work';
+
 /** Learns of each use of a command's state or context after its end, even if the app catches the error. */
 export interface LateUseListener {
   onLateUse(error: AppError): void;
@@ -91,9 +93,13 @@ export interface LateUseListener {
 /** All calls share one database object, so only the asynchronous context names the command that uses it late. */
 export const databaseUser = new AsyncLocalStorage<LateUseListener>();
 
-/** The error for a use of the state or the context after its call. */
+/**
+ * The error for a use of the state or the context after its call. Only a command of a log of changes has a listener,
+ * and gets the advice: one in a log of calls may have stored the message, so a replay needs the same text.
+ */
 export function lateUse(message: string, listener = databaseUser.getStore()): AppError {
-  const error = warnIfUnhandled(bugError('OUTSIDE_COMMAND', message));
+  const advice = listener === undefined ? '' : `: ${LATE_ADVICE}`;
+  const error = warnIfUnhandled(bugError('OUTSIDE_COMMAND', message + advice));
   listener?.onLateUse(error);
   return error;
 }

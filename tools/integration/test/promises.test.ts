@@ -235,3 +235,127 @@ describe('work that outlasts its command', function () {
     });
   }
 });
+
+describe('a late change of a value that a command has held', function () {
+  this.timeout(60_000);
+  const newRow = () => ({ n: 0, list: [0], map: new Map([[0, { n: 0 }]]), set: new Set([0]), at: new Date(0) });
+  type Row = ReturnType<typeof newRow>;
+  const CHANGES: Record<string, (row: Row) => unknown> = {
+    property: (row) => row.n++,
+    list: (row) => row.list.push(1),
+    map: (row) => row.map.get(0)!.n++,
+    set: (row) => row.set.add(1),
+    date: (row) => row.at.setTime(1),
+  };
+  const REPORT = /was changed after \w+ had returned.*make the helper synchronous/;
+  const own = { n: 0 };
+  let gate = Promise.withResolvers<unknown>();
+  let done: Promise<unknown>;
+  let change: (row: Row) => unknown;
+  const defer = (row: Row): void => void (done = gate.promise.then(() => change(row)));
+  const app = defineApp({
+    name: 'held',
+    state: () => ({ rows: new Table<string, Row>(), own: new Table<string, { n: number }>() }),
+    commands: {
+      add: ({ rows }, key: string) => void rows.set(key, newRow()),
+      old: ({ rows }, key: string) => defer(rows.get(key)!),
+      fresh: ({ rows }, key: string) => defer(rows.set(key, newRow()).get(key)!),
+      timeout({ rows }, key: string) {
+        const row = rows.get(key)!;
+        setTimeout(() => gate.resolve(change(row)), 0);
+      },
+      bump(state, key: string) {
+        own.n++;
+        state.own.set(key, own);
+        state.rows.get(key)!.n++;
+        defer(state.rows.get(key)!);
+      },
+    },
+    queries: { row: ({ rows }, key: string) => rows.get(key) },
+  });
+  const keys = { add: String, old: String, fresh: String, timeout: String, bump: String, row: String };
+  const fields = defineApp({
+    name: 'held',
+    state: () => ({ row: newRow() }),
+    commands: { field: ({ row }) => defer(row) },
+  });
+
+  function prepare(next: typeof change): void {
+    gate = Promise.withResolvers();
+    change = next;
+  }
+
+  function resume(): Promise<unknown> {
+    gate.resolve(undefined);
+    return done;
+  }
+
+  for (const [where, open] of [
+    ['in memory', () => testCluster(app)],
+    ['on shards', () => testCluster(shardApp(app, keys))],
+  ] as const) {
+    for (const name of ['old', 'fresh', 'timeout'] as const)
+      it(`fails a test ${where}, and reaches no later call: ${name}`, async () => {
+        prepare(CHANGES['property']!);
+        const cluster = await open();
+        await cluster.commands.add('a');
+        const outcome = (async () => {
+          await cluster.commands[name]('a');
+          await (name === 'timeout' ? gate.promise : resume());
+          expect(await cluster.queries.row('a')).to.deep.equal(newRow());
+          await cluster.close();
+        })();
+        await rejects(outcome, { code: 'LATE_WORK', message: REPORT }).finally(() => cluster.close());
+      });
+
+    it(`is not reported ${where} for a logger, later commands, or an object of the app`, async () => {
+      prepare((row) => JSON.stringify(row));
+      await using cluster = await open();
+      await cluster.commands.add('a');
+      for (let i = 0; i < 3; i++) await cluster.commands.bump('a');
+      own.n++;
+      await resume();
+    });
+  }
+
+  for (const [name, each] of Object.entries(CHANGES))
+    it(`fails a test for a field: ${name}`, async () => {
+      prepare(each);
+      const cluster = await testCluster(fields);
+      await cluster.commands.field();
+      await resume();
+      await rejects(cluster.close(), REPORT);
+    });
+
+  it('is looked for once more when newer values replace those of a promise that never settles', async () => {
+    const rows: { text: string }[] = [];
+    const large = defineApp({
+      name: 'large',
+      state: () => ({ rows: new Table<string, { text: string }>() }),
+      commands: {
+        add: (state) => void state.rows.set('a', { text: 'x'.repeat(1.5 * 2 ** 20) }),
+        hold(state) {
+          rows.push(state.rows.get('a')!);
+          void new Promise(ignore);
+        },
+      },
+    });
+    await using cluster = await testCluster(large);
+    await cluster.commands.add();
+    for (let i = 0; i < 10; i++) await cluster.commands.hold();
+    rows[0]!.text = '';
+    await rejects(cluster.commands.hold(), REPORT);
+  });
+
+  it('is a problem in the status', async () => {
+    prepare(CHANGES['property']!);
+    await using cluster = new LocalCluster<DeclaredNode<typeof app>>();
+    cluster.members = { n1: `ws://127.0.0.1:${(await freePorts(1))[0]}` };
+    const node = cluster.adopt(await startNode({ ...cluster.options('n1'), app }));
+    await node.commands.add('a');
+    await node.commands.old('a');
+    await resume();
+    await until(() => JSON.stringify(node.health()).includes('after their end (old)'), 'the change is reported');
+    expect(await node.queries.row('a')).to.deep.equal(newRow());
+  });
+});

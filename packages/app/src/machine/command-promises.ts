@@ -13,6 +13,11 @@ import { databaseUser, type LateUseListener, observePromises } from '../dropped-
 const inMicrotask = globalThis.queueMicrotask;
 const inNextTick = process.nextTick.bind(process);
 
+export function afterMicrotasks(work: () => void): void {
+  // A tick that a microtask queues runs after the last microtask.
+  inMicrotask(() => inNextTick(work));
+}
+
 interface Watched {
   readonly owner: CommandPromises | undefined;
   readonly parent: Watched | undefined;
@@ -70,6 +75,10 @@ export class CommandPromises implements LateUseListener {
   /** Set if the command has created a promise. It resolves once the microtasks have run. */
   outcome: Promise<Failure | undefined> | undefined;
   isWatching = false;
+  /** How many of the promises have not settled. */
+  pending = 0;
+  /** Called when one of them settles. */
+  onSettled: ((isLast: boolean) => void) | undefined;
   readonly #onLate: OnLate;
   #uncaught: Promise<unknown>[] = [];
   readonly #rejected: (readonly [Promise<unknown>, unknown])[] = [];
@@ -102,6 +111,7 @@ export class CommandPromises implements LateUseListener {
 
   add(promise: Promise<unknown>): void {
     this.#uncaught.push(promise);
+    this.pending++;
   }
 
   onLateUse(error: unknown): void {
@@ -112,8 +122,13 @@ export class CommandPromises implements LateUseListener {
   /** Without a handler of lol, a rejection would end the process. */
   catchRejections(): void {
     isAddingHandlers = true;
+    const settle = (): void => {
+      this.pending--;
+      this.onSettled?.(this.pending === 0);
+    };
     for (const promise of this.#uncaught)
-      void Promise.resolve(promise).catch((error: unknown) => {
+      void Promise.resolve(promise).then(settle, (error: unknown) => {
+        settle();
         if (this.isWatching && promise.constructor === Promise) this.#rejected.push([promise, error]);
         else if (!hasHandler(promise)) this.#onLate(error, 'rejection');
       });
@@ -126,8 +141,7 @@ export class CommandPromises implements LateUseListener {
     // eslint-disable-next-line @typescript-eslint/no-this-alias -- The hooks are shared by all commands.
     running = this;
     if (watches++ === 0) stopHooks = v8.promiseHooks.createHook(HOOKS) as () => void;
-    // A tick that a microtask queues runs after the last microtask.
-    inMicrotask(() => inNextTick(() => this.#end()));
+    afterMicrotasks(() => this.#end());
   }
 
   #end(): void {

@@ -1,10 +1,10 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { Stepwise } from '@lolraft/raft-core/internal';
 import { checkDeadline } from '../deadline.js';
 import { lateUse, type LateUseListener } from '../dropped-promises.js';
 import type { StateChanges } from './changes.js';
 import { INSPECT, type Owners, showLazyState } from './check-value.js';
 import type { FieldValues, Part } from './fields.js';
+import { HeldValues } from './held-values.js';
 import type { Key } from './keys.js';
 import type { ReadSet } from './read-set.js';
 import { type Access, Rows } from './rows.js';
@@ -145,24 +145,10 @@ export class Transaction {
     return new Draft(this.state, fields, used, owners).changes(false);
   }
 
-  /**
-   * Returns a function that tells whether the app has changed the state since now. No getter sees the change of a row
-   * or of a field's object that the app already has.
-   */
-  watchValues(): () => boolean {
-    const copy = (): unknown => {
-      const properties = Object.entries(Object.getOwnPropertyDescriptors(this.state));
-      const rows = [...this.#tables.values()].map((table) => rowsOf(table).decoded);
-      const own = properties.map(([name, { value }]): unknown => [name, value instanceof Table || value]);
-      try {
-        return structuredClone([own, [...this.#values.values()], rows]);
-      } catch {
-        // A value such as a proxy cannot be copied. That alone must not fail a command.
-        return undefined;
-      }
-    };
-    const before = copy();
-    return () => !isDeepStrictEqual(before, copy());
+  /** Records the rows and fields that the app has now. */
+  heldValues(): HeldValues {
+    const rows = [...this.#tables.values()].flatMap((table) => [...rowsOf(table).decoded.values()]);
+    return new HeldValues(this.state, [...this.#values.values(), ...rows]);
   }
 
   /** Stores the result of a migration. A failure leaves the stored trees half changed. */

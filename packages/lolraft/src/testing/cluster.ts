@@ -57,8 +57,8 @@ export class Cluster {
   readonly #running = new Set<{ readonly name: string; readonly done: Promise<unknown> }>();
   /** The first missed change of a watch that no call has reported yet. */
   #violation: AppTestError | undefined;
-  /** `Runner.lateErrors` of each node, also of replaced ones. */
-  readonly #lateErrors: Map<string, unknown>[] = [];
+  /** The late work of each node, also of replaced ones. */
+  readonly #late: Pick<Replica['machine']['runner'], 'lateErrors' | 'lateChanges'>[] = [];
   /** The tail of the queue of checks, advances and deploys, which run one at a time. */
   #queue: Promise<unknown> = Promise.resolve();
   #hasUncheckedCall = false;
@@ -200,9 +200,10 @@ export class Cluster {
     return (...parameters) => this.#inBackground.run(true, work, ...parameters);
   }
 
-  /** @throws {AppTestError} `MISSED_CHANGE` if background work has caused one since the last call. */
+  /** @throws {AppTestError} `MISSED_CHANGE` or `LATE_WORK` if background work has caused one since the last call. */
   async close(): Promise<void> {
     await this.#end(undefined);
+    for (const { lateChanges } of this.#late) lateChanges.end();
     this.#throwViolation();
   }
 
@@ -234,7 +235,8 @@ export class Cluster {
     const options = { clock: this.clock, workers, seed, log, calls, sqlite, isSharded: this.isSharded };
     return () => {
       const instance = new Instance(app, options);
-      this.#lateErrors.push(instance.replica.machine.runner.lateErrors);
+      const { lateErrors, lateChanges } = instance.replica.machine.runner;
+      this.#late.push({ lateErrors, lateChanges });
       return instance;
     };
   }
@@ -277,7 +279,7 @@ export class Cluster {
   }
 
   #throwViolation(): void {
-    for (const errors of this.#lateErrors) {
+    for (const { lateErrors: errors } of this.#late) {
       for (const [name, cause] of errors) {
         const message = `work of the command ${name} has failed after its end: ${errorMessage(cause)}`;
         this.#violation ??= new AppTestError('LATE_WORK', message, { cause });
