@@ -74,6 +74,22 @@ describe('SQLite in the development mode', function () {
     expect(lines).to.deep.equal(['the migration 0001 is applied']);
   });
 
+  it('refuses a migration that a cluster refuses, and brings the rows back once it is corrected', async () => {
+    const files = [
+      { name: '0000', sql: NOTES },
+      { name: '0001', sql: 'ALTER TABLE notes ADD stars' },
+    ];
+    const rebuild = `${NOTES.replace('notes', '__new_notes')};
+      INSERT INTO __new_notes (id, text) SELECT id, text FROM notes;
+      DROP TABLE notes; ALTER TABLE __new_notes RENAME TO notes`;
+    const texts = async (sql: string): Promise<unknown[]> =>
+      (await session({ files: [...files, { name: '0002', sql }] }, ['SELECT text FROM notes'])).flat();
+    await write({ files });
+    expect(await texts(rebuild)).to.deep.equal([]);
+    expect(lines.join()).to.include('without the column notes.stars');
+    expect(await texts(`-- drops notes.stars\n${rebuild}`)).to.deep.equal(['a', 'a']);
+  });
+
   it('keeps new rows instead of those that it has moved aside', async () => {
     await write(NOTES);
     const renamed = NOTES.replace('text', 'body');

@@ -19,6 +19,7 @@ import { asAppError } from '../sql/errors.js';
 import { loadBinding } from '../sql/load-binding.js';
 import { createObject, declarationOf, hasTable, objectsOf, tablesOf } from '../sql/schema.js';
 import { quoteName } from '../sql/tokens.js';
+import { newTrial, runTrial } from '../sql/try-migrations.js';
 import { Writer } from '../sql/writer.js';
 import { dump } from './dump.js';
 import { readRecords } from './records.js';
@@ -40,9 +41,11 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
     const { meta, tasks } = readRecords(old);
     const fitTo: StoredCopy['fitTo'] = (app, log) => {
       if (!hasDatabase(app)) throw new AppError('INVALID_VALUE', `version ${app.version} is not in SQLite`);
-      const changes = pendingSteps(app, meta);
+      const pending = pendingMigrations(app, meta);
+      const changes = pending ?? appendedSteps(app, meta);
       try {
-        if (changes !== undefined) run(module, old, app, changes);
+        if (pending !== undefined && pending.length > 0) runAsLeader(module, old, app, pending);
+        else if (changes !== undefined) run(module, old, app, changes);
         else copyRows(module, old, (fresh = new Connection(module, path.join(folder, 'new.db'), 'load')), app, copy);
       } catch (thrown) {
         const error = asAppError(thrown);
@@ -60,15 +63,27 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
   }
 }
 
-/** New statements may rename or compute data. Undefined if statements that have run are edited or gone. */
-function pendingSteps(app: DeclaredApp, { manifest, migrations }: Meta): readonly SqlStep[] | undefined {
+/** Undefined if the data has no names of migrations, or if some that have run are edited or gone. */
+function pendingMigrations(app: DeclaredApp, { migrations }: Meta): readonly SqlStep[] | undefined {
   const declaration = declarationOf(app);
   const applied = migrations && withOwnNames(migrations, declaration.migrations);
   const checksums = new Map(declaration.migrations.map(({ name, checksum }) => [name, checksum]));
   // After a merge of branches, a new migration need not be the last.
-  if (applied?.every(({ name, checksum }) => checksums.get(name) === checksum) === true)
-    return declaration.steps.filter((step) => applied.every(({ name }) => name !== step.name));
-  return declaration.statementsAfter(manifest?.fields[0]?.slice(SCHEMA_FIELD.length) ?? '');
+  if (applied?.every(({ name, checksum }) => checksums.get(name) === checksum) !== true) return undefined;
+  return declaration.steps.filter((step) => applied.every(({ name }) => name !== step.name));
+}
+
+/** New statements may rename or compute data. Undefined if statements that have run are edited or gone. */
+function appendedSteps(app: DeclaredApp, { manifest }: Meta): readonly SqlStep[] | undefined {
+  return declarationOf(app).statementsAfter(manifest?.fields[0]?.slice(SCHEMA_FIELD.length) ?? '');
+}
+
+/** Runs named migrations, and refuses what a cluster would refuse. */
+function runAsLeader(module: string, connection: Connection, app: DeclaredApp, pending: readonly SqlStep[]): void {
+  const writer = new Writer(module, connection);
+  const names = pending.map(({ name }) => name);
+  runTrial(module, writer, newTrial(declarationOf(app), { now: Date.now(), seed: randomUUID() }, names));
+  writer.commit();
 }
 
 /** Runs `changes` with the checks of a migration. Without them, it creates the schema. */

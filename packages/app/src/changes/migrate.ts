@@ -80,7 +80,7 @@ async function record(
   const { engine, meta } = machine;
   const { runMigration }: MigrationRunner = machine.runner;
   if (engine === undefined)
-    return inSlices(leader, recordMigrations(machine.latest, machine, pending, observe, runMigration));
+    return inSlices(leader, recordMigrations(machine.latest, machine, pending, observe, runMigration, machine.runner));
   const environment = { now: meta.now, seed: `${entries.seed} ${meta.base as string}` };
   try {
     return [
@@ -100,7 +100,7 @@ async function record(
 async function inSlices<T>({ machine, host, signal }: EntryWriter, work: Stepwise<T>): Promise<T | undefined> {
   const slicer = new TimeSlicer(host.clock);
   while (!signal.aborted) {
-    const step = machine.runner.withoutPromises(true, () => work.next());
+    const step = machine.runner.limited({ kind: 'other', name: 'a migration' }, () => work.next());
     if (step.done === true) return step.value;
     if (slicer.isDue()) await slicer.yield();
   }

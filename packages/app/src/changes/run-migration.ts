@@ -14,6 +14,7 @@ import { cloneState, digestOf, storeChanges, type StoredState } from '../state/s
 import { Transaction } from '../state/transaction.js';
 import type { MigrationLine } from './migration-log.js';
 import { checkedRowFunction, checkFunctionResult, type Findings, type FunctionRun } from './migration-results.js';
+import { aroundSteps, type MigrationWatch } from './migration-watch.js';
 import { missingFields } from './plan.js';
 import { encodeState } from './state-codec.js';
 
@@ -48,19 +49,27 @@ export function* runMigration(
   context: MigrationContext,
   { app, manifest }: Version,
   findings: Findings,
+  watch: MigrationWatch,
 ): Stepwise<void> {
   const { name, change, rows = {} } = migration;
-  try {
+  function* run(): Stepwise<void> {
     for (const table of Object.keys(rows)) {
       const tree = recorder.state.tables.get(table);
       if (tree === undefined) throw invalidValue(`the state has no Table ${table}`);
       const checked = checkedRowFunction(migration, table, tree, findings);
       yield* recorder.store(mapRows('its function', table, tree, checked, encodeRow));
     }
-    if (change !== undefined) {
-      const { result, ...rest } = yield* runFunction(name, (state) => change(state, context), recorder);
-      checkFunctionResult(result, { ...rest, initial: () => app.state() }, findings);
-    }
+    if (change === undefined) return;
+    yield* runFunction(
+      name,
+      (state) => change(state, watch.guard(context)),
+      (result, rest) => checkFunctionResult(result, { ...rest, initial: () => app.state() }, findings),
+      recorder,
+      watch,
+    );
+  }
+  try {
+    yield* aroundSteps(run(), (step) => watch.step(step));
   } catch (cause) {
     // The development mode creates such fields by itself, so the migration may have worked there.
     const missing = missingFields(manifest, undefined, recorder.state).join(', ');
@@ -73,24 +82,35 @@ export function migrationFailed(name: string, reason: string): AppError {
   return new AppError('MIGRATION_FAILED', `the migration ${name} has failed: ${reason}`);
 }
 
-function* runFunction(
+function runFunction(
   name: string,
   change: (state: unknown) => unknown,
+  check: (result: unknown, run: Omit<FunctionRun, 'initial'>) => void,
   recorder: Recorder,
-): Stepwise<Omit<FunctionRun, 'initial'> & { readonly result: unknown }> {
+  watch: MigrationWatch,
+): Stepwise<void> {
   const oldNames = recorder.state.fields.names;
   const oldDigest = digestOf(recorder.state);
   const transaction = new Transaction(recorder.state, 'evaluate');
-  const { state } = transaction;
   const owners: Owners = new Map();
-  try {
-    const returned = synchronous(change(state), 'the migration', name);
+  function* run(): Stepwise<void> {
+    const returned = synchronous(change(transaction.state), 'the migration', name);
     const result = types.isGeneratorObject(returned) ? yield* runGenerator(name, returned) : returned;
-    yield* recorder.store(transaction.changesInSteps(state, owners));
-    return { result, state, owners, oldNames, hasChanged: digestOf(recorder.state) !== oldDigest };
-  } finally {
-    transaction.end();
+    const steps = transaction.changesInSteps(transaction.state, owners);
+    const state = watch.revoke(transaction.state);
+    yield* recorder.store(steps);
+    const hasChanged = digestOf(recorder.state) !== oldDigest;
+    check(result === transaction.state ? state : result, { state, owners, oldNames, hasChanged });
   }
+  // lol itself reads the fields and tables while it stores them, so they are closed only between the steps.
+  return aroundSteps(run(), (step) => {
+    transaction.resume();
+    try {
+      return step();
+    } finally {
+      transaction.end(watch);
+    }
+  });
 }
 
 function* runGenerator(name: string, generator: Generator): Stepwise<unknown> {

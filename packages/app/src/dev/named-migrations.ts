@@ -36,9 +36,16 @@ export function editsOf(
 }
 
 /** Returns the state in memory after `pending`, and changes the tasks. @throws {AppError} */
-export function runMigrations(code: Version, { meta, state, tasks }: Contents, pending: Edits['pending']): StoredState {
+export function runMigrations(
+  code: Version,
+  { meta, state, tasks }: Contents,
+  pending: Edits['pending'],
+  log: (line: string) => void,
+): StoredState {
   // With the code's own manifest, no field counts as missing: `fitState` adds those.
-  const lines = complete(recordMigrations(code, { meta: { ...meta, manifest: code.manifest }, state, tasks }, pending));
+  const contents = { meta: { ...meta, manifest: code.manifest }, state, tasks };
+  const reports = { log, lateErrors: new Map<string, unknown>() };
+  const lines = complete(recordMigrations(code, contents, pending, undefined, undefined, reports));
   const result = complete(migrated(state, lines));
   storeTasks(tasks, result.tasks);
   return result.state;

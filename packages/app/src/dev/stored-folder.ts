@@ -47,7 +47,7 @@ export function openStored(code: Version, { folder, scratch, sqlite }: Source): 
   const edits = editsOf(code, meta.migrations, declared);
   const fitTo: StoredCopy['fitTo'] = (app, log) => {
     if (hasDatabase(app)) throw invalidValue('the state is now in SQLite');
-    const { state, added, kept } = fitState(runMigrations(code, contents, edits.pending), shape, app);
+    const { state, added, kept } = fitState(runMigrations(code, contents, edits.pending, log), shape, app);
     if (edits.edited.length > 0)
       log(`${migrationsText(edits.edited, 'is', 'are')} edited, and will not run again on this data: add a new one`);
     if (added.length > 0)

@@ -2,6 +2,7 @@
 // which gives the tables, and then once for each shard key, with only the rows and tasks of that key.
 import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { Findings } from '../changes/migration-results.js';
+import type { MigrationWatch } from '../changes/migration-watch.js';
 import { Recorder, runMigration } from '../changes/run-migration.js';
 import type { NamedMigration } from '../declared-migrations.js';
 import type { Version } from '../define-app.js';
@@ -24,6 +25,7 @@ export function* migrateByKey(
   draft: TaskDraft,
   code: Version,
   findings: Findings,
+  watch: MigrationWatch,
 ): Stepwise<void> {
   const what = `the migration ${migration.name}`;
   const before = cloneState(recorder.state);
@@ -35,6 +37,7 @@ export function* migrateByKey(
     draft.context(() => []),
     code,
     findings,
+    watch,
   );
   checkEmpty(what, empty.state);
   const { fields, tables } = empty.state;
@@ -50,6 +53,7 @@ export function* migrateByKey(
         draft.context(() => tasks),
         code,
         findings,
+        watch,
       );
       checkPart(what, key, part.state, empty.state);
       const taskSize = migratedTaskBytes(draft, key);

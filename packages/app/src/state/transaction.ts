@@ -187,6 +187,12 @@ export class Transaction {
     return Draft.of(state, fields, lazy, owners);
   }
 
+  /** Undoes `end` for the next step of a named migration. */
+  resume(): void {
+    this.#access.lateUseListener = undefined;
+    this.#access.mode = 'evaluate';
+  }
+
   /** Changes that are not committed are dropped. */
   end(lateUseListener?: LateUseListener): void {
     this.#access.lateUseListener = lateUseListener;

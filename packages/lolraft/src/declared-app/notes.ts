@@ -51,8 +51,8 @@ export function appNotes(local: LocalApp, inGroups = (): string => ''): Check[] 
       : `calls often block a node (${names.join(', ')}): add an index, split their work, or see docs/bugs.md`;
   const late = ({ lateCommands }: AppReport): string | undefined =>
     lateCommands &&
-    `work of commands has failed after their end (${lateCommands.join(', ')}), so they may have stored only a part: ` +
-      'use the state only synchronously, and emit an effect for later work';
+    `work of commands or migrations has failed after their end (${lateCommands.join(', ')}), ` +
+      'so they may have stored only a part: use the state only synchronously, and emit an effect for later work';
   const unlimited = (failure: string | undefined): string | undefined =>
     failure && `calls have no time limits until their thread has started again (${failure}): see docs/bugs.md`;
   const warnings = [

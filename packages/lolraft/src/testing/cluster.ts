@@ -279,7 +279,7 @@ export class Cluster {
   #throwViolation(): void {
     for (const errors of this.#lateErrors) {
       for (const [name, cause] of errors) {
-        const message = `work of the command ${name} has failed after its end: ${errorMessage(cause)}`;
+        const message = `work of the command or migration ${name} has failed after its end: ${errorMessage(cause)}`;
         this.#violation ??= new AppTestError('LATE_WORK', message, { cause });
       }
       errors.clear();
