@@ -3,6 +3,7 @@
 import { cpSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { AppError, type AppliedCommand } from '@lolraft/raft-core';
+import { isBaseline } from '../changes/nested-fields.js';
 import { migrationsText } from '../changes/plan.js';
 import type { DeclaredApp } from '../declaration.js';
 import { versionOf } from '../define-app.js';
@@ -132,8 +133,10 @@ async function writeFitted(code: BuildVersion, stored: Stored, { log }: Source, 
   for (const { kind, key, id } of [...tasks.byId.values()]) if (kind === 'fragment') tasks.delete(key, id);
   const { now, sequence, mayRaise, keyClock } = meta;
   const migrations = appliedMigrations(code, meta);
+  // The entry that records a baseline may change the digest, which would count as a command and end the undo.
+  const hasBaseline = isBaseline(manifest) || undefined;
   await write({
-    meta: { manifest, now, sequence, mayRaise, inputKeys: 'used', keyClock, base: '', migrations },
+    meta: { manifest, hasBaseline, now, sequence, mayRaise, inputKeys: 'used', keyClock, base: '', migrations },
     tasks,
     ...fitted,
   });
