@@ -44,7 +44,7 @@ describe('a late use of the state of a migration', () => {
   it('throws for a Table between the steps of a generator', () => {
     let late = (): unknown => undefined;
     const work = record(withTable, function* (data) {
-      const users = data['users'] as Table<string>;
+      const users = data['users'] as Table;
       late = () => users.delete('anna');
       yield;
     });
