@@ -222,7 +222,7 @@ describe('work that outlasts its command', function () {
       const cluster = await testCluster(app);
       await cluster.commands[name]();
       await resume();
-      await rejects(cluster.close(), new RegExp(`the command ${name} has failed after its end`));
+      await rejects(cluster.close(), new RegExp(`the command or migration ${name} has failed after its end`));
     });
 
     it(`is a problem in the status: ${name}`, async () => {
