@@ -179,5 +179,5 @@ export function decodeTaskInput({ kind, input }: Pick<EncodedFailure, 'kind' | '
   return kind === 'cron' ? new Date(Number(input)) : decode(input);
 }
 
-/** Why a node holds its calls: it does not know the leader's build yet, or it has asked to lead. */
-export type CallHold = 'looking' | 'asking';
+/** Why a node holds its calls: it has asked to lead, or it does not know the leader's build yet, for this reason. */
+export type CallHold = 'asking' | { readonly obstacle: string };

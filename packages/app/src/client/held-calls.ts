@@ -56,8 +56,7 @@ export class HeldCalls {
     const hold = this.#node.callHold(key);
     if (hold === 'asking')
       throw versionPending('the leader has older commands, and this node has not taken over yet: retry the call');
-    if (hold === 'looking')
-      throw new DeadlineExceededError('not_applied', 'this node has reached no leader since its start');
+    if (hold !== undefined) throw new DeadlineExceededError('not_applied', hold.obstacle);
     return timeout === undefined ? options : { ...options, timeout: timeout - (clock.now() - startedAt) };
   }
 
