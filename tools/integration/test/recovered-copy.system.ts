@@ -152,7 +152,7 @@ describe('a copy of one host of a store with shards', function () {
     `);
     expect(transcript)
       .to.match(/^MISSING: entries \d+ to \d+ of group main/m)
-      .and.to.match(/^{"key":"z","value":"new"}$/m);
+      .and.to.match(/^{"key":"z","value":"new","dump":"last of 1"}$/m);
   });
 });
 
