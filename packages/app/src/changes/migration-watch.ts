@@ -1,6 +1,7 @@
 // Keeps a named migration in memory from doing only a part of its work. The rules:
 //
-// 1. A migration that creates a promise fails. Nothing is lost by that, so a logger gets no exception.
+// 1. A migration that creates a promise, a timeout or a microtask fails. Nothing is lost by that, so a logger gets no
+//    exception. Ticks and immediates pass, because each write to a stream may schedule one.
 // 2. Its state and its tasks can be used only during its steps. Any other use, as by a timer, throws.
 // 3. Such a use fails the migration while it is being recorded. Later it is reported, as for a command.
 // 4. No getter sees a late change of a row or object that the migration already has. All nodes, also the leader, take
@@ -10,12 +11,15 @@ import type { Stepwise } from '@lolraft/raft-core/internal';
 import type { MigrationContext } from '../declaration.js';
 import { handlePromises, lateUse, type LateUseListener } from '../dropped-promises.js';
 import { bugError, errorMessage, stackFrames } from '../errors.js';
+import { observeCallbacks } from '../machine/late-changes.js';
 import type { Runner } from '../machine/runner.js';
 import type { FieldValues } from '../state/fields.js';
 
 export type LateReports = Pick<Runner, 'log' | 'lateErrors'>;
 
-const ADVICE = 'do all of its work synchronously, without async functions or then()';
+const ADVICE = 'do all of its work synchronously, without async functions, then() or timers';
+/** The resource types of `node:async_hooks` that rule 1 refuses beside promises. */
+const DEFERRED = new Set(['Timeout', 'Microtask']);
 
 /** Runs each step of `work` inside of `around`. */
 export function* aroundSteps<T>(work: Stepwise<T>, around: <S>(step: () => S) => S): Stepwise<T> {
@@ -47,7 +51,10 @@ export class MigrationWatch implements LateUseListener {
     const promises: Promise<unknown>[] = [];
     this.#isRunning = true;
     try {
-      const result = handlePromises(run, (error) => this.#onRejected(error), promises);
+      const deferred: string[] = [];
+      const observed = (): T => observeCallbacks(run, (type) => void (DEFERRED.has(type) && deferred.push(type)));
+      const result = handlePromises(observed, (error) => this.#onRejected(error), promises);
+      if (deferred.length > 0) throw bugError('ASYNC_FUNCTION', `it scheduled a callback: ${ADVICE}`);
       if (promises.length > 0) throw bugError('ASYNC_FUNCTION', `it created a promise: ${ADVICE}`);
       return result;
     } finally {

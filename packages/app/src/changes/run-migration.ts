@@ -117,6 +117,8 @@ function* runGenerator(name: string, generator: Generator): Stepwise<unknown> {
   for (;;) {
     const step = synchronous(generator.next(), 'the migration', name);
     if (step.done === true) return step.value as unknown;
+    if (types.isGeneratorObject(step.value))
+      throw invalidValue('it yielded a generator, which would never run: write yield* in place of yield');
     yield;
   }
 }

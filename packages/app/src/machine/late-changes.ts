@@ -58,9 +58,9 @@ export class LateChanges {
   }
 }
 
-/** Calls `onScheduled` if `run` creates a timeout, a promise or any other source of callbacks. It is slow. */
-export function observeCallbacks<T>(run: () => T, onScheduled: () => void): T {
-  const hook = createHook({ init: onScheduled }).enable();
+/** Passes the type of each timeout, promise or other source of callbacks that `run` creates. It is slow. */
+export function observeCallbacks<T>(run: () => T, onScheduled: (type: string) => void): T {
+  const hook = createHook({ init: (_id, type) => onScheduled(type) }).enable();
   try {
     return run();
   } finally {

@@ -16,6 +16,28 @@ function record(state: () => State, late: (data: State, context: MigrationContex
   return recordMigrations(code, machine, code.migrations);
 }
 
+describe('a migration that leaves work undone', () => {
+  const rename = (data: State) => {
+    const row = (data['users'] as Table<string, { age: number }>).get('anna')!;
+    return () => void row.age++;
+  };
+  for (const schedule of [setTimeout, queueMicrotask])
+    it(`fails, if it has called ${schedule.name}`, () => {
+      const work = record(withTable, (data) => void schedule(rename(data)));
+      expect(thrown(() => complete(work)).message).to.include('it scheduled a callback');
+    });
+
+  it('fails, if it yields a generator', () => {
+    function* helper(data: State) {
+      yield rename(data)();
+    }
+    const work = record(withTable, function* (data) {
+      yield helper(data);
+    });
+    expect(thrown(() => complete(work)).message).to.include('write yield*');
+  });
+});
+
 describe('a late use of the state of a migration', () => {
   const USES: Record<string, (data: State, context: MigrationContext) => unknown> = {
     'reads a field': (data) => data['tax'],
