@@ -19,7 +19,7 @@ function record(state: () => State, late: (data: State, context: MigrationContex
 describe('a migration that leaves work undone', () => {
   const rename = (data: State) => {
     const row = (data['users'] as Table<string, { age: number }>).get('anna')!;
-    return () => void row.age++;
+    return () => row.age++;
   };
   for (const schedule of [setTimeout, queueMicrotask])
     it(`fails, if it has called ${schedule.name}`, () => {
