@@ -19,7 +19,7 @@ export type LateReports = Pick<Runner, 'log' | 'lateErrors'>;
 
 const ADVICE = 'do all of its work synchronously, without async functions, then() or timers';
 /** The resource types of `node:async_hooks` that rule 1 refuses beside promises. */
-const DEFERRED = new Set(['Timeout', 'Microtask']);
+const DEFERRED = ['Timeout', 'Microtask'];
 
 /** Runs each step of `work` inside of `around`. */
 export function* aroundSteps<T>(work: Stepwise<T>, around: <S>(step: () => S) => S): Stepwise<T> {
@@ -51,10 +51,11 @@ export class MigrationWatch implements LateUseListener {
     const promises: Promise<unknown>[] = [];
     this.#isRunning = true;
     try {
-      const deferred: string[] = [];
-      const observed = (): T => observeCallbacks(run, (type) => void (DEFERRED.has(type) && deferred.push(type)));
+      const created = new Set<string>();
+      const observed = (): T => observeCallbacks(run, (type) => created.add(type));
       const result = handlePromises(observed, (error) => this.#onRejected(error), promises);
-      if (deferred.length > 0) throw bugError('ASYNC_FUNCTION', `it scheduled a callback: ${ADVICE}`);
+      if (DEFERRED.some((type) => created.has(type)))
+        throw bugError('ASYNC_FUNCTION', `it scheduled a callback: ${ADVICE}`);
       if (promises.length > 0) throw bugError('ASYNC_FUNCTION', `it created a promise: ${ADVICE}`);
       return result;
     } finally {
