@@ -3,8 +3,8 @@
 // 1. A successful login adds that hash, once the cluster version allows it. A change of the password wins over it.
 // 2. That never fails a login, and delays it only briefly. An export waits for the hashes that this node is adding.
 // 3. An export names the users that still lack the hash. They are locked out in etcd, and unchanged in kvs.
-import { setTimeout } from 'node:timers/promises';
-import { errorMessage } from '@lolraft/raft-core/internal';
+import { systemClock } from '@lolraft/raft-core';
+import { errorMessage, waitAtMost } from '@lolraft/raft-core/internal';
 import { lacksEtcdHash, type Passwords } from '../../../machine/users/passwords.js';
 import { ETCD_HASH_SINCE, type UserChange } from '../../../machine/users/user-change.js';
 import type { Users } from '../../../machine/users/users.js';
@@ -35,7 +35,7 @@ export class EtcdHashes {
     if (!lacksEtcdHash(hash) || this.#deps.clusterVersion() < ETCD_HASH_SINCE) return;
     const adding = this.#adding.get(user) ?? this.#add(user, hash, password).finally(() => this.#adding.delete(user));
     this.#adding.set(user, adding);
-    await Promise.race([adding, setTimeout(LOGIN_DELAY_MS, undefined, { ref: false })]);
+    await waitAtMost(systemClock(), adding, LOGIN_DELAY_MS);
   }
 
   async #add(user: string, hash: string, password: string): Promise<void> {
