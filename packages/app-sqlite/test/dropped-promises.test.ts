@@ -1,4 +1,6 @@
+import { setImmediate } from 'node:timers/promises';
 import { asReleased } from '@lolraft/app/internal';
+import type { AppliedCommand } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { type BetterSQLite3Database, drizzle } from 'drizzle-orm/better-sqlite3';
 import { integer, sqliteTable } from 'drizzle-orm/sqlite-core';
@@ -56,6 +58,65 @@ describe('a held command whose entry gets a later index', () => {
   it('runs again only if a member with 0.4.0 would draw other random numbers', async () => {
     expect(await displaced(10, 'hex(randomblob(8))')).to.deep.equal([2, 0]);
     expect(await displaced(10, '7')).to.deep.equal([1, 0]);
+  });
+});
+
+describe('held commands in SQLite', () => {
+  let runs = 0;
+  const app = defineApp({
+    name: 'a',
+    state: sqlite('CREATE TABLE r (n, drawn)'),
+    commands: {
+      add(db, fails: boolean | undefined) {
+        runs++;
+        void (fails === true ? Promise.reject(new Error('refused')) : Promise.resolve());
+        return db.prepare('INSERT INTO r SELECT count(*), hex(randomblob(4)) FROM r RETURNING *').get();
+      },
+      read: (db) => db.prepare('SELECT * FROM r').all(),
+    },
+  });
+  const callsOf = (length: number, failing = -1) => Array.from({ length }, (_, i) => ['add', i === failing] as const);
+
+  /** The entries that a leader appends while it applies none. */
+  async function inFlight(test: TestReplica, calls: ReturnType<typeof callsOf>): Promise<AppliedCommand[]> {
+    const entries: AppliedCommand[] = [];
+    await test.batch(['read', undefined]);
+    runs = 0;
+    for (let turn = 0; turn <= calls.length; turn++) {
+      entries.push(...test.evaluateAfter(entries, calls.slice(entries.length)));
+      expect(test.engine.begin(app, 'read', 'read', { now: 0 })).to.satisfy(seesNoRow);
+      await setImmediate();
+    }
+    return entries;
+  }
+
+  function seesNoRow(transaction: ReturnType<TestReplica['engine']['begin']>): boolean {
+    const rows = app.commands.read(transaction.state as never);
+    transaction.end();
+    return rows.length === 0;
+  }
+
+  it('share a round of replication, see each other, and run once', async () => {
+    await using test = new TestReplica(app, 'memory');
+    const results = await test.apply(await inFlight(test, callsOf(10)));
+    expect(results.map((row) => (row as { n: number }).n)).to.deep.equal([0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
+    expect(await test.batch(['read', undefined])).to.deep.equal([results]);
+    expect(runs).to.equal(10);
+  });
+
+  it('do not see one that has failed', async () => {
+    await using test = new TestReplica(app, 'memory');
+    const calls = callsOf(5, 2);
+    const first = await test.apply(await inFlight(test, calls));
+    const [failed, ...later] = await test.batch(...calls.slice(first.length));
+    expect(failed).to.equal('COMMAND_FAILED');
+    expect([...first, ...later].map((row) => (row as { n: number }).n)).to.deep.equal([0, 1, 2, 3]);
+    expect(runs).to.equal(5);
+  });
+
+  it('wait once many are in flight, so that a leader without a majority does bounded work', async () => {
+    await using test = new TestReplica(app, 'memory');
+    expect(await inFlight(test, callsOf(50))).to.have.length(33);
   });
 });
 

@@ -7,6 +7,7 @@ import {
   type RecordedTransaction,
 } from '@lolraft/app/internal';
 import { ClosedError, UnavailableError } from '@lolraft/raft-core';
+import type { RecordedCommand } from '../sql/replay.js';
 import { SAVEPOINT_ENTRIES, SavepointNeeded, TransactionLost, type Writer } from '../sql/writer.js';
 import { type DescriptorWait, waitsForDescriptor } from './descriptor-wait.js';
 import type { LockWait } from './lock-wait.js';
@@ -16,6 +17,17 @@ import type { Store } from './store.js';
 
 /** This covers the stale entries of one batch, and their retries. */
 const ALONE_ENTRIES = 1_000;
+/** Each `resume` repeats all commands in flight. Beyond this number, or these milliseconds, a wait is faster. */
+const MAX_REPEATED = 32;
+const MAX_REPEATED_TIME = 4;
+
+/** What `resume` needs to repeat the statements of a command. */
+interface Run {
+  readonly name: string;
+  readonly environment: Environment;
+  /** Milliseconds. It is 0 for a database in memory, whose test has a virtual clock. */
+  readonly time: number;
+}
 
 interface EvaluationDeps {
   readonly store: Store;
@@ -27,6 +39,7 @@ interface EvaluationDeps {
 export class Evaluation implements DatabaseEvaluation {
   readonly #deps: EvaluationDeps;
   readonly #descriptorWait: DescriptorWait = {};
+  readonly #runs = new WeakMap<object, Run>();
   /** Set while the transaction is open. */
   #writer: Writer | undefined;
   #isWaiting = false;
@@ -71,7 +84,12 @@ export class Evaluation implements DatabaseEvaluation {
     const startedAt = slowCalls.begin();
     return {
       state: transaction.state,
-      recorded: () => transaction.recorded(),
+      recorded: () => {
+        const recorded = transaction.recorded();
+        const time = store.file === undefined ? 0 : performance.now() - startedAt;
+        if (recorded !== undefined) this.#runs.set(recorded, { name, environment, time });
+        return recorded;
+      },
       hasDrawn: () => transaction.hasDrawn(),
       commit: () => transaction.commit(),
       end: () => {
@@ -91,6 +109,20 @@ export class Evaluation implements DatabaseEvaluation {
     const writer = this.#writer;
     this.#writer = undefined;
     writer?.rollBack();
+  }
+
+  resume(inFlight: readonly object[]): boolean {
+    if (inFlight.length > MAX_REPEATED) return false;
+    const runs = inFlight.map((recorded) => ({ recorded, ...(this.#runs.get(recorded) as Run) }));
+    if (runs.reduce((sum, { time }) => sum + time, 0) > MAX_REPEATED_TIME || !this.tryOpen()) return false;
+    for (const { recorded, name, environment } of runs) {
+      try {
+        if (this.#writer?.replay(recorded as RecordedCommand, name, environment) !== undefined) this.end();
+      } catch (error) {
+        this.#endEarly(error, environment.index ?? 0);
+      }
+    }
+    return this.isOpen;
   }
 
   /** The earlier commands are recorded already. The later ones wait until those are applied. */

@@ -89,12 +89,17 @@ export class TestReplica implements AsyncDisposable {
 
   /** The entries of one turn, which may be fewer than the calls. */
   evaluate(...calls: readonly Call[]): AppliedCommand[] {
+    return this.evaluateAfter([], calls);
+  }
+
+  /** Like `evaluate`, behind entries that are not applied yet. */
+  evaluateAfter(inFlight: readonly AppliedCommand[], calls: readonly Call[]): AppliedCommand[] {
     const evaluator = this.replica.app.entryEvaluator!;
     const appliedIndex = this.log.length;
     const entries: AppliedCommand[] = [];
     for (const call of calls) {
       const { maxBytes, clusterVersion } = this;
-      const index = appliedIndex + entries.length + 1;
+      const index = appliedIndex + inFlight.length + entries.length + 1;
       const slot = { index, term: 1, appliedIndex, isIdle: true, maxBytes, clusterVersion };
       const message =
         this.#waiting?.[0] === call ? this.#waiting[1] : encodeMessage(this.#headerOf(call), inputOf(call));
@@ -103,7 +108,7 @@ export class TestReplica implements AsyncDisposable {
       if (payload === undefined) break;
       entries.push({ index: slot.index, term: 1, time: 0, payload });
     }
-    evaluator.endBatch(appliedIndex + entries.length);
+    evaluator.endBatch(appliedIndex + inFlight.length + entries.length);
     return entries;
   }
 

@@ -54,6 +54,12 @@ export interface DatabaseEvaluation {
   begin(...call: Parameters<Engine['begin']>): RecordedTransaction;
   /** Undoes all changes. */
   end(): void;
+  /**
+   * After `end`: opens it again, with the changes of commands that are not applied yet. It throws as `begin` does.
+   * @param inFlight their results of `RecordedTransaction.recorded`, in order.
+   * @returns false if it is better to wait until those are applied.
+   */
+  resume(inFlight: readonly object[]): boolean;
 }
 
 /** The source of a database's time and random functions. */
