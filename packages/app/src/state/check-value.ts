@@ -23,9 +23,16 @@ export function isPlainObject(value: unknown): value is Record<string, unknown> 
 
 export const INSPECT = Symbol.for('nodejs.util.inspect.custom');
 
+/** The hidden `toJSON` of a state whose getters throw. A logger may serialize it after its command. */
+export const showEndedState = (): string => '[the state of a call that has ended]';
+
 /** The hidden method `INSPECT` of a state whose getters decode its fields. It also marks such a state. */
-export function showLazyState(this: object): object {
-  return Object.fromEntries(Object.entries(this));
+export function showLazyState(this: object): object | string {
+  return Reflect.get(this, 'toJSON') === showEndedState ? showEndedState() : plainCopy(this);
+}
+
+function plainCopy(state: object): object {
+  return Object.fromEntries(Object.entries(state));
 }
 
 /** @param bytes such as "5000000". */
@@ -168,7 +175,7 @@ export class ValueCheck {
     // `Reflect.ownKeys` takes six times as long as the two lists.
     const symbols = Object.getOwnPropertySymbols(object);
     if (symbols.at(-1) === INSPECT && Reflect.get(object, INSPECT) === showLazyState) {
-      this.#visitProperties(showLazyState.call(object));
+      this.#visitProperties(plainCopy(object));
       return;
     }
     for (const key of Object.getOwnPropertyNames(object)) {

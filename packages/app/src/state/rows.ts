@@ -21,6 +21,9 @@ export interface Access {
   lateUseListener?: LateUseListener | undefined;
 }
 
+/** Counts the transactions of logs of calls that have not ended. A table that the app has created knows no call. */
+export const loggedCalls = { open: 0 };
+
 const ROWS_PER_STEP = 32;
 /** This many characters count as one more row of a step. */
 const ROW_COST = 4_096;
@@ -81,6 +84,11 @@ export class Rows {
   /** Whether all rows may be scanned now. */
   get isListable(): boolean {
     return this.#access?.mode !== 'ended' && this.#access?.shardKey === undefined;
+  }
+
+  /** Whether a call of a log of calls may be the one that uses the table now. */
+  get mayBeReplayed(): boolean {
+    return loggedCalls.open > 0 && this.#access?.mode !== 'read' && this.#access?.mode !== 'evaluate';
   }
 
   #readable(): RowTree {

@@ -5,6 +5,9 @@ import { Rows } from './rows.js';
 
 const SHOWN_ROWS = 100;
 
+/** It has no rows, because a logger would then scan the table, and a shard has only some of them. */
+const showAsJson = (): string => '[Table: its rows are in [...table]]';
+
 function refuseObjectUse(): never {
   throw new TypeError(
     'a Table is no plain object: use get, set, delete, keys(), values() or [...table], as with a Map',
@@ -23,7 +26,7 @@ function isProbe(name: string | symbol): boolean {
 const OBJECT_GUARD: ProxyHandler<object> = {
   get: (target, name, table): unknown =>
     name in target || isProbe(name) ? Reflect.get(target, name, table) : refuseObjectUse(),
-  has: (target, name) => name in target || (!isProbe(name) && refuseObjectUse()),
+  has: (target, name) => (name !== 'toJSON' && name in target) || (!isProbe(name) && refuseObjectUse()),
   getOwnPropertyDescriptor: (_target, name) => (isProbe(name) ? undefined : refuseObjectUse()),
   set: refuseObjectUse,
   defineProperty: refuseObjectUse,
@@ -59,6 +62,12 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
       value(this: Table<Key>, _depth: number, options: InspectOptions) {
         // With `showProxy`, as for `%o`, Node passes the target of the proxy.
         return #rows in this ? this.#inspect(options) : 'Table';
+      },
+    });
+    // In a log of calls, `JSON.stringify` of a table has failed commands, and a replay needs the same outcomes.
+    Object.defineProperty(Table.prototype, 'toJSON', {
+      get(this: object) {
+        return #rows in this && !this.#rows.mayBeReplayed ? showAsJson : undefined;
       },
     });
   }

@@ -2,12 +2,12 @@ import type { Stepwise } from '@lolraft/raft-core/internal';
 import { checkDeadline } from '../deadline.js';
 import { lateUse, type LateUseListener } from '../dropped-promises.js';
 import type { StateChanges } from './changes.js';
-import { INSPECT, type Owners, showLazyState } from './check-value.js';
+import { INSPECT, type Owners, showEndedState, showLazyState } from './check-value.js';
 import type { FieldValues, Part } from './fields.js';
 import { HeldValues } from './held-values.js';
 import type { Key } from './keys.js';
 import type { ReadSet } from './read-set.js';
-import { type Access, Rows } from './rows.js';
+import { type Access, loggedCalls, Rows } from './rows.js';
 import { Draft, storeChanges, type StoredState, storeInSteps } from './stored-state.js';
 import { rowsOf, Table, tableOver } from './table.js';
 import type { RowTree } from './tree.js';
@@ -41,6 +41,7 @@ export class Transaction {
     const { fields, tables } = stored;
     this.#stored = stored;
     this.#access = { mode, shardKey, reads, lateUseListener: undefined };
+    if (mode === 'write') loggedCalls.open++;
     if (tables.size > 0) this.state = new Proxy<FieldValues>(newTarget(), new Traps(this));
     else if (fields.isSplit || reads !== undefined || hasLimit || mode === 'evaluate') this.state = this.expand({});
     else {
@@ -59,7 +60,8 @@ export class Transaction {
     if (this.#getters !== undefined || typeof name === 'symbol') return Reflect.get(target, name);
     if (this.#stored.tables.has(name)) return this.#table(name);
     const part = this.#partOf(name);
-    return part === undefined ? Reflect.get(target, name) : this.#field(part, name);
+    if (part !== undefined) return this.#field(part, name);
+    return Reflect.get(this.#access.lateUseListener === undefined ? target : this.expand(target), name);
   }
 
   /** Sets a property of the proxy. */
@@ -89,7 +91,14 @@ export class Transaction {
       getters.set(get, part);
     }
     this.#getters = getters;
+    this.#showAsEnded(target);
     return Object.defineProperty(target, INSPECT, { value: showLazyState, enumerable: false, writable: true });
+  }
+
+  /** Keeps a serializer away from getters that throw. A field may have the name `toJSON` too. */
+  #showAsEnded(state: object): void {
+    if (this.#access.lateUseListener !== undefined && this.#getters !== undefined && !Object.hasOwn(state, 'toJSON'))
+      Reflect.defineProperty(state, 'toJSON', { value: showEndedState, configurable: true });
   }
 
   #partOf(name: string): Part | undefined {
@@ -177,12 +186,16 @@ export class Transaction {
   resume(): void {
     this.#access.lateUseListener = undefined;
     this.#access.mode = 'evaluate';
+    if (this.#getters !== undefined && Object.getOwnPropertyDescriptor(this.state, 'toJSON')?.value === showEndedState)
+      delete this.state['toJSON'];
   }
 
   /** Changes that are not committed are dropped. */
   end(lateUseListener?: LateUseListener): void {
+    if (this.#access.mode === 'write') loggedCalls.open--;
     this.#access.lateUseListener = lateUseListener;
     this.#access.mode = 'ended';
+    this.#showAsEnded(this.state);
   }
 }
 

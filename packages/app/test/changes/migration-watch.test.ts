@@ -1,3 +1,4 @@
+import { inspect } from 'node:util';
 import { complete } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { recordMigrations } from '../../src/changes/record-migrations.js';
@@ -62,6 +63,18 @@ describe('a late use of the state of a migration', () => {
         expect(thrown(late).appCode).to.equal('OUTSIDE_COMMAND');
         expect(thrown(() => complete(work)).appCode).to.equal('MIGRATION_FAILED');
       });
+
+  for (const state of [withTable, withoutTable])
+    it(`is not what a logger does between the steps or after them, ${state.name}`, () => {
+      let show = (): string => '';
+      const work = record(state, function* (data) {
+        show = () => JSON.stringify(data) + inspect(data);
+        yield;
+        expect(JSON.stringify(data)).to.include('"tax":1');
+      });
+      while (work.next().done !== true) expect(show()).to.include('has ended');
+      expect(show()).to.include('has ended');
+    });
 
   it('throws for a Table between the steps of a generator', () => {
     let late = (): unknown => undefined;

@@ -1,0 +1,84 @@
+import { setImmediate } from 'node:timers/promises';
+import { format, inspect } from 'node:util';
+import { expect } from 'chai';
+import { asReleased } from '../../src/define-app.js';
+import { defineApp, Table } from '../../src/index.js';
+import { storeState } from '../../src/state/stored-state.js';
+import { Transaction } from '../../src/state/transaction.js';
+import { TestLog, thrown } from '../support/log.js';
+
+type State = Record<string, unknown>;
+const withTable = (): State => ({ tax: 1, users: new Table([['anna', { age: 1 }]]) });
+const withoutTable = (): State => ({ tax: 1 });
+const usersOf = (state: State) => state['users'] as Table<string, object>;
+const appOf = (state: () => State, run: (data: State) => unknown) =>
+  defineApp({ name: 'shop', state, commands: { run } });
+
+const SHOWS: Record<string, (value: unknown) => string> = {
+  'JSON.stringify': (value) => JSON.stringify({ value }),
+  inspect: (value) => inspect({ value }),
+  '%o': (value) => format('%o', value),
+};
+
+/** Runs a command that creates a promise. */
+async function callHeld(log: TestLog): Promise<unknown> {
+  const call = log.prepare('run');
+  const { appliedIndex, maxBytes } = log;
+  log.evaluator.evaluate(call, { term: 1, index: appliedIndex + 1, appliedIndex, isIdle: true, maxBytes });
+  await setImmediate();
+  return log.append(call);
+}
+
+describe('a logger that shows the state', () => {
+  for (const [title, show] of Object.entries(SHOWS)) {
+    for (const state of [withTable, withoutTable]) {
+      it(`does not fail a command, also after an await: ${title}, ${state.name}`, async () => {
+        const texts: string[] = [];
+        const app = appOf(state, (data) => {
+          const values = [data, data['users'], new Table()];
+          texts.push(...values.map(show));
+          void Promise.resolve().then(() => texts.push(...values.map(show)));
+          return (data['tax'] = 2);
+        });
+        expect(await callHeld(new TestLog(app))).to.equal(2);
+        expect(texts).to.have.length(6);
+        // `%o` shows the target of a proxy, which has no fields before they are listed.
+        if (title !== '%o') expect(texts[0]).to.include('tax');
+        expect(texts[3]).to.include('has ended');
+      });
+
+      it(`is no late use after a command without a promise: ${title}, ${state.name}`, () => {
+        let kept: State = {};
+        const log = new TestLog(appOf(state, (data) => void (kept = data)));
+        log.call('run');
+        show(kept);
+        expect(log.machine.runner.lateErrors.size).to.equal(0);
+        expect(thrown(() => kept['tax']).appCode).to.equal('OUTSIDE_COMMAND');
+        expect(thrown(() => (kept['tax'] = 2)).appCode).to.equal('OUTSIDE_COMMAND');
+      });
+    }
+
+    it(`works on a shard: ${title}`, () => {
+      const transaction = new Transaction(storeState(withTable()), 'evaluate', 'bert');
+      expect(show(transaction.state) + show(usersOf(transaction.state)))
+        .to.include('Table')
+        .and.not.include('anna');
+    });
+  }
+
+  it('lets no later command store the placeholder of an ended state', () => {
+    let kept: State | undefined;
+    const log = new TestLog(
+      appOf(withoutTable, (data) => void (kept === undefined ? (kept = data) : (data['old'] = kept))),
+    );
+    log.call('run');
+    expect(thrown(() => log.call('run')).appCode).to.equal('OUTSIDE_COMMAND');
+  });
+
+  for (const [title, tableOf] of Object.entries({ stored: usersOf, new: () => new Table() }))
+    it(`still fails a command of a log of calls, for the JSON of a ${title} Table`, () => {
+      const log = new TestLog(asReleased(appOf(withTable, (data) => JSON.stringify(tableOf(data)))));
+      expect(thrown(() => log.call('run')).message).to.include('a Table is no plain object');
+      expect(JSON.stringify(new Table())).to.include('Table');
+    });
+});
