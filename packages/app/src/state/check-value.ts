@@ -59,6 +59,8 @@ export class ValueCheck {
   readonly #path: (string | number)[] = [];
   #owners: Owners | undefined;
   readonly #limit: string;
+  /** Only the values of a state get it. For others, a command of a log of calls may have caught and stored the text. */
+  readonly #symbolAdvice: string;
   /** The characters that each encoding needs at least. */
   #minLength = 0;
   /** Those of all strings. JSON needs them, but devalue stores equal strings once. */
@@ -75,6 +77,7 @@ export class ValueCheck {
     this.#name = name;
     this.#owners = owners;
     this.#limit = limit;
+    this.#symbolAdvice = owners === undefined ? '' : ': if a logger has added it, log a copy, such as { ...row }';
   }
 
   /** Whether JSON restores the value. Valid after `visit`. */
@@ -190,7 +193,7 @@ export class ValueCheck {
       this.#visit(property.value);
       this.#path.pop();
     }
-    if (symbols.length > 0) this.#refuse('has a symbol as a key, which cannot be stored');
+    if (symbols.length > 0) this.#refuse(`has a symbol as a key, which cannot be stored${this.#symbolAdvice}`);
   }
 
   #visitArray(array: readonly unknown[]): void {

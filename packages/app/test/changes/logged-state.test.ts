@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { format, inspect } from 'node:util';
 import { expect } from 'chai';
 import { asReleased } from '../../src/define-app.js';
-import { defineApp, Table } from '../../src/index.js';
+import { defineApp, effect, Table } from '../../src/index.js';
 import { storeState } from '../../src/state/stored-state.js';
 import { Transaction } from '../../src/state/transaction.js';
 import { TestLog, thrown } from '../support/log.js';
@@ -69,7 +69,10 @@ describe('a logger that shows the state', () => {
   it('lets no later command store the placeholder of an ended state', () => {
     let kept: State | undefined;
     const log = new TestLog(
-      appOf(withoutTable, (data) => void (kept === undefined ? (kept = data) : (data['old'] = kept))),
+      appOf(withoutTable, (data) => {
+        if (kept === undefined) kept = data;
+        else data['old'] = kept;
+      }),
     );
     log.call('run');
     expect(thrown(() => log.call('run')).appCode).to.equal('OUTSIDE_COMMAND');
@@ -81,4 +84,23 @@ describe('a logger that shows the state', () => {
       expect(thrown(() => log.call('run')).message).to.include('a Table is no plain object');
       expect(JSON.stringify(new Table())).to.include('Table');
     });
+});
+
+describe('a logger that changes a row', () => {
+  const logged = (row: object) => Object.assign(row, { level: 'info', [Symbol.for('level')]: 'info' });
+
+  it('fails the command, with advice', () => {
+    const log = new TestLog(appOf(withTable, (data) => void logged(usersOf(data).get('anna')!)));
+    expect(thrown(() => log.call('run')).message).to.match(/"anna".* has a symbol as a key.*log a copy/);
+  });
+
+  it('gets the released text if a command can catch and store the error', () => {
+    const app = defineApp({
+      name: 'shop',
+      state: withoutTable,
+      effects: { mail: effect<object>() },
+      commands: { run: (_state, _input, { emit }) => thrown(() => emit('mail', logged({}))).message },
+    });
+    expect(new TestLog(asReleased(app)).call('run')).to.match(/has a symbol as a key, which cannot be stored$/);
+  });
 });
