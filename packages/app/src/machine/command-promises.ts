@@ -6,6 +6,8 @@
 //    A logger or tracer does neither.
 // 4. A promise has a handler if another one derives from it, as by `then` or `await`. V8 does not tell that for a
 //    subclass of Promise, so the rejection of such a promise is only reported.
+// 5. Some built-ins, such as `for await` over an array, add a handler without such a promise. Their rejections fail the
+//    command. The hooks do not show which promise they read, so an exception would also excuse a dropped rejection.
 import v8 from 'node:v8';
 import { databaseUser, type LateUseListener, observePromises } from '../dropped-promises.js';
 
