@@ -23,9 +23,16 @@ export function isPlainObject(value: unknown): value is Record<string, unknown> 
 
 export const INSPECT = Symbol.for('nodejs.util.inspect.custom');
 
+/** The hidden `toJSON` of a state whose getters throw. A logger may serialize it after its command. */
+export const showEndedState = (): string => '[the state of a call that has ended]';
+
 /** The hidden method `INSPECT` of a state whose getters decode its fields. It also marks such a state. */
-export function showLazyState(this: object): object {
-  return Object.fromEntries(Object.entries(this));
+export function showLazyState(this: object): object | string {
+  return Reflect.get(this, 'toJSON') === showEndedState ? showEndedState() : plainCopy(this);
+}
+
+function plainCopy(state: object): object {
+  return Object.fromEntries(Object.entries(state));
 }
 
 /** @param bytes such as "5000000". */
@@ -52,6 +59,8 @@ export class ValueCheck {
   readonly #path: (string | number)[] = [];
   #owners: Owners | undefined;
   readonly #limit: string;
+  /** Only the values of a state get it. For others, a command of a log of calls may have caught and stored the text. */
+  readonly #symbolAdvice: string;
   /** The characters that each encoding needs at least. */
   #minLength = 0;
   /** Those of all strings. JSON needs them, but devalue stores equal strings once. */
@@ -68,6 +77,7 @@ export class ValueCheck {
     this.#name = name;
     this.#owners = owners;
     this.#limit = limit;
+    this.#symbolAdvice = owners === undefined ? '' : ': if a logger has added it, log a copy, such as { ...row }';
   }
 
   /** Whether JSON restores the value. Valid after `visit`. */
@@ -168,7 +178,7 @@ export class ValueCheck {
     // `Reflect.ownKeys` takes six times as long as the two lists.
     const symbols = Object.getOwnPropertySymbols(object);
     if (symbols.at(-1) === INSPECT && Reflect.get(object, INSPECT) === showLazyState) {
-      this.#visitProperties(showLazyState.call(object));
+      this.#visitProperties(plainCopy(object));
       return;
     }
     for (const key of Object.getOwnPropertyNames(object)) {
@@ -183,7 +193,7 @@ export class ValueCheck {
       this.#visit(property.value);
       this.#path.pop();
     }
-    if (symbols.length > 0) this.#refuse('has a symbol as a key, which cannot be stored');
+    if (symbols.length > 0) this.#refuse(`has a symbol as a key, which cannot be stored${this.#symbolAdvice}`);
   }
 
   #visitArray(array: readonly unknown[]): void {
