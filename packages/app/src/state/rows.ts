@@ -21,9 +21,6 @@ export interface Access {
   lateUseListener?: LateUseListener | undefined;
 }
 
-/** Counts the transactions of logs of calls that have not ended. A table that the app has created knows no call. */
-export const loggedCalls = { open: 0 };
-
 const ROWS_PER_STEP = 32;
 /** This many characters count as one more row of a step. */
 const ROW_COST = 4_096;
@@ -86,9 +83,8 @@ export class Rows {
     return this.#access?.mode !== 'ended' && this.#access?.shardKey === undefined;
   }
 
-  /** Whether a call of a log of calls may be the one that uses the table now. */
-  get mayBeReplayed(): boolean {
-    return loggedCalls.open > 0 && this.#access?.mode !== 'read' && this.#access?.mode !== 'evaluate';
+  get access(): Readonly<Access> | undefined {
+    return this.#access;
   }
 
   #readable(): RowTree {

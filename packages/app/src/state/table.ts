@@ -1,12 +1,10 @@
 import { inspect, type InspectOptions } from 'node:util';
+import { showEndedState } from './check-value.js';
 import { Cursor, type Range } from './cursor.js';
 import { decodeKey, encodeKey, type Key } from './keys.js';
 import { Rows } from './rows.js';
 
 const SHOWN_ROWS = 100;
-
-/** It has no rows, because a logger would then scan the table, and a shard has only some of them. */
-const showAsJson = (): string => '[Table: its rows are in [...table]]';
 
 function refuseObjectUse(): never {
   throw new TypeError(
@@ -64,10 +62,14 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
         return #rows in this ? this.#inspect(options) : 'Table';
       },
     });
+    // A logger may serialize a table. A running call gets all rows, because it may also store or return that text.
     // In a log of calls, `JSON.stringify` of a table has failed commands, and a replay needs the same outcomes.
     Object.defineProperty(Table.prototype, 'toJSON', {
       get(this: object) {
-        return #rows in this && !this.#rows.mayBeReplayed ? showAsJson : undefined;
+        if (!(#rows in this)) return undefined;
+        const { mode, lateUseListener } = this.#rows.access ?? {};
+        if (lateUseListener !== undefined) return showEndedState;
+        return mode === 'evaluate' || mode === 'read' ? (): unknown[] => [...this] : undefined;
       },
     });
   }

@@ -7,7 +7,7 @@ import type { FieldValues, Part } from './fields.js';
 import { HeldValues } from './held-values.js';
 import type { Key } from './keys.js';
 import type { ReadSet } from './read-set.js';
-import { type Access, loggedCalls, Rows } from './rows.js';
+import { type Access, Rows } from './rows.js';
 import { Draft, storeChanges, type StoredState, storeInSteps } from './stored-state.js';
 import { rowsOf, Table, tableOver } from './table.js';
 import type { RowTree } from './tree.js';
@@ -41,7 +41,6 @@ export class Transaction {
     const { fields, tables } = stored;
     this.#stored = stored;
     this.#access = { mode, shardKey, reads, lateUseListener: undefined };
-    if (mode === 'write') loggedCalls.open++;
     if (tables.size > 0) this.state = new Proxy<FieldValues>(newTarget(), new Traps(this));
     else if (fields.isSplit || reads !== undefined || hasLimit || mode === 'evaluate') this.state = this.expand({});
     else {
@@ -192,7 +191,6 @@ export class Transaction {
 
   /** Changes that are not committed are dropped. */
   end(lateUseListener?: LateUseListener): void {
-    if (this.#access.mode === 'write') loggedCalls.open--;
     this.#access.lateUseListener = lateUseListener;
     this.#access.mode = 'ended';
     this.#showAsEnded(this.state);

@@ -35,16 +35,16 @@ describe('a logger that shows the state', () => {
       it(`does not fail a command, also after an await: ${title}, ${state.name}`, async () => {
         const texts: string[] = [];
         const app = appOf(state, (data) => {
-          const values = [data, data['users'], new Table()];
+          const values = [data, data['users']];
           texts.push(...values.map(show));
           void Promise.resolve().then(() => texts.push(...values.map(show)));
           return (data['tax'] = 2);
         });
         expect(await callHeld(new TestLog(app))).to.equal(2);
-        expect(texts).to.have.length(6);
+        expect(texts).to.have.length(4);
         // `%o` shows the target of a proxy, which has no fields before they are listed.
         if (title !== '%o') expect(texts[0]).to.include('tax');
-        expect(texts[3]).to.include('has ended');
+        expect(texts[2]).to.include('has ended');
       });
 
       it(`is no late use after a command without a promise: ${title}, ${state.name}`, () => {
@@ -57,14 +57,18 @@ describe('a logger that shows the state', () => {
         expect(thrown(() => (kept['tax'] = 2)).appCode).to.equal('OUTSIDE_COMMAND');
       });
     }
-
-    it(`works on a shard: ${title}`, () => {
-      const transaction = new Transaction(storeState(withTable()), 'evaluate', 'bert');
-      expect(show(transaction.state) + show(usersOf(transaction.state)))
-        .to.include('Table')
-        .and.not.include('anna');
-    });
   }
+
+  it('gets all rows as JSON while the command runs, because the command may store that text', () => {
+    const log = new TestLog(appOf(withTable, (data) => JSON.stringify(data)));
+    expect(log.call('run')).to.equal('{"tax":1,"users":[["anna",{"age":1}]]}');
+  });
+
+  it('never gets a part of the rows as JSON on a shard', () => {
+    const { state } = new Transaction(storeState(withTable()), 'evaluate', 'bert');
+    expect(inspect(state)).to.include('rows of a shard');
+    expect(thrown(() => JSON.stringify(state)).appCode).to.equal('OTHER_SHARD');
+  });
 
   it('lets no later command store the placeholder of an ended state', () => {
     let kept: State | undefined;
@@ -82,7 +86,6 @@ describe('a logger that shows the state', () => {
     it(`still fails a command of a log of calls, for the JSON of a ${title} Table`, () => {
       const log = new TestLog(asReleased(appOf(withTable, (data) => JSON.stringify(tableOf(data)))));
       expect(thrown(() => log.call('run')).message).to.include('a Table is no plain object');
-      expect(JSON.stringify(new Table())).to.include('Table');
     });
 });
 
