@@ -554,11 +554,11 @@ class InitWaiter {
       this.#unjoinable.set(peer.id, conflict.message);
       return conflict;
     }
-    const bound = membership.members.map(({ id: member, address, store }) => ({
-      id: member,
-      address,
-      initialStore: store,
-    }));
+    // A peer that has just started or moved hides addresses: see `CopyGuard`. The leader sends them all later.
+    const bound = membership.members.flatMap(({ id: member, address: shown, store }) => {
+      const address = shown === '' ? members.find((each) => each.id === hostOfReplica(member))?.address : shown;
+      return address === undefined ? [] : { id: member, address, initialStore: store };
+    });
     const isBound = bound.some(({ initialStore }) => initialStore === this.#own.store);
     this.#finish({ cluster: { id }, initial: 'existing', members: isBound ? bound : members });
     return undefined;
