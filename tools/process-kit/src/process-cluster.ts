@@ -5,6 +5,8 @@ import { freePortRange } from './ports.js';
 import { type Exit, ServerProcess } from './server-process.js';
 import { until } from './wait.js';
 
+const TAIL_CHARACTERS = 2_000;
+
 /** A program and its arguments. */
 export type Command = readonly [program: string, ...args: string[]];
 
@@ -120,7 +122,7 @@ export class ProcessCluster implements AsyncDisposable {
         if (!started.isRunning) throw new Error(`${id} was stopped before it was ready`);
         return isReady(this.node(id), this.log(id).slice(from));
       },
-      () => `${id} is ready:\n${this.log(id).slice(-2_000)}`,
+      () => `${id} is ready:\n${this.#logTail(id)}`,
     );
   }
 
@@ -143,6 +145,15 @@ export class ProcessCluster implements AsyncDisposable {
   log(id: string): string {
     const { logFile } = this.node(id);
     return existsSync(logFile) ? readFileSync(logFile, 'utf8') : '';
+  }
+
+  #logTail(id: string): string {
+    return this.log(id).slice(-TAIL_CHARACTERS);
+  }
+
+  /** The end of each node's output, for the message of a failure. */
+  get logTails(): string {
+    return this.nodes.map(({ id }) => `the output of ${id}:\n${this.#logTail(id)}`).join('\n');
   }
 
   /** @throws if a node has ended by itself. */

@@ -79,8 +79,7 @@ function testClients(serve: () => Promise<Deployment>, ...programs: readonly str
     client = undefined;
     for (const { id, process } of kvs.nodes) if (process?.isRunning === false) await kvs.start(id);
     const clear = [...ctlFlags(deployment), 'del', '', '--prefix'];
-    for (const endpoint of kvs.endpoints)
-      await until(async () => (await etcdctl([urlOf(deployment, endpoint)], clear)).code === 0, `${endpoint} serves`);
+    await kvs.untilServing((endpoint) => etcdctl([urlOf(deployment, endpoint)], clear));
   });
 
   const skipWithoutPython = (context: Mocha.Context, module: string, installed: string): void => {

@@ -90,9 +90,16 @@ describe('a move from etcd to kvs', () => {
       await cluster.launch(id, ['sh', ...shell(`export KVS_BOOTSTRAP=manual\n${SERVE}`, variables)]);
     }
     const init = shell(INIT, { MEMBER: cluster.node('n0').address });
-    await until(() => promisify(execFile)('sh', init).then(Boolean, () => false), 'all members run');
-    for (const each of endpoints)
-      await until(async () => (await etcdctl([each], [...ROOT, 'get', 'x'])).code === 0, `${each} serves`);
+    let failure: unknown;
+    await until(
+      async () => {
+        cluster.check();
+        failure = await promisify(execFile)('sh', init).then(() => undefined, String);
+        return failure === undefined;
+      },
+      () => `init succeeds. Its last error: ${String(failure)}\n${cluster.logTails}`,
+    );
+    await cluster.untilServing((each) => etcdctl([each], [...ROOT, 'get', 'x']));
   });
   after(() => cluster[Symbol.asyncDispose]());
 

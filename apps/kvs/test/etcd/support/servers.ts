@@ -43,9 +43,23 @@ export class Served extends ProcessCluster {
     commandOf: (node: ProcessNode) => Command,
     ready = (endpoint: string): Promise<CtlResult> => etcdctl([endpoint], ['get', 'x']),
   ): Promise<this> {
-    return this.startAll(commandOf, async () => {
-      for (const each of this.endpoints) await until(async () => (await ready(each)).code === 0, `${each} serves`);
-    });
+    return this.startAll(commandOf, () => this.untilServing(ready));
+  }
+
+  /** Waits until `ready` succeeds at each server. @throws with the servers' output, at once if one ends by itself. */
+  async untilServing(ready: (endpoint: string) => Promise<CtlResult>): Promise<void> {
+    for (const node of this.nodes) {
+      const endpoint = endpointOf(node);
+      let last: CtlResult | undefined;
+      await until(
+        async () => {
+          this.check();
+          last = await ready(endpoint);
+          return last.code === 0;
+        },
+        () => `${node.id} serves at ${endpoint}. The last error of etcdctl: ${last?.error}\n${this.logTails}`,
+      );
+    }
   }
 }
 
