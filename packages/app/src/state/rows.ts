@@ -83,8 +83,8 @@ export class Rows {
     return this.#access?.mode !== 'ended' && this.#access?.shardKey === undefined;
   }
 
-  get access(): Readonly<Access> | undefined {
-    return this.#access;
+  get mode(): Access['mode'] | undefined {
+    return this.#access?.mode;
   }
 
   #readable(): RowTree {

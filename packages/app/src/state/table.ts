@@ -67,8 +67,8 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
     Object.defineProperty(Table.prototype, 'toJSON', {
       get(this: object) {
         if (!(#rows in this)) return undefined;
-        const { mode, lateUseListener } = this.#rows.access ?? {};
-        if (lateUseListener !== undefined) return showEndedState;
+        const { mode } = this.#rows;
+        if (mode === 'ended') return showEndedState;
         return mode === 'evaluate' || mode === 'read' ? (): unknown[] => [...this] : undefined;
       },
     });

@@ -64,6 +64,12 @@ describe('a logger that shows the state', () => {
     expect(log.call('run')).to.equal('{"tax":1,"users":[["anna",{"age":1}]]}');
   });
 
+  it('gets a placeholder for a Table after a query', () => {
+    const transaction = new Transaction(storeState(withTable()), 'read');
+    transaction.end();
+    expect(JSON.stringify(transaction.state)).to.match(/^{"tax":1,"users":".*has ended]"}$/);
+  });
+
   it('never gets a part of the rows as JSON on a shard', () => {
     const { state } = new Transaction(storeState(withTable()), 'evaluate', 'bert');
     expect(inspect(state)).to.include('rows of a shard');
