@@ -108,7 +108,8 @@ export class Caller<K extends string | undefined> {
         const trace = traceOf(others) ?? tracing?.current();
         const request = this.request('call', each, input, key, idempotencyKey, trace);
         const rest = this.#held?.holds(key) === true ? await this.#held.wait(key, others) : others;
-        return this.#write(request, key, rest, each);
+        // Without `await`, the promise would take two more microtasks to settle.
+        return await this.#write(request, key, rest, each);
       },
     );
     this.queries = methods(app.queries, CALL_OPTIONS, async (each, input, callOptions) =>

@@ -69,7 +69,7 @@ export class Entries {
 
   /** An entry of the leader's own background work. */
   own(operation: Operation, input?: string): Uint8Array {
-    const payload = this.#stamp(operation, input);
+    const payload = this.#stamp({ ...operation }, input);
     this.#own.add(payload);
     return payload;
   }
@@ -181,6 +181,7 @@ export class Entries {
     return { type: 'dismiss', id, orPending: type === 'drop' || undefined };
   }
 
+  /** It changes `operation`. */
   #stamp(operation: Operation, input?: string): Uint8Array {
     const { seed } = this;
     const now = this.#deps.date();
@@ -192,7 +193,7 @@ export class Entries {
     const logTime = this.#needsLogTime(operation) ? (this.#host?.logTime?.() ?? now) : undefined;
     // With a spread instead, a loop of commands takes 1.2 times the CPU time.
     return encodeMessage(
-      Object.assign({}, operation, { now, seed, init, state, plansInputKeys, ordering, logTime }),
+      Object.assign(operation, { now, seed, init, state, plansInputKeys, ordering, logTime }),
       input,
     );
   }
