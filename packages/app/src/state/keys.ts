@@ -1,5 +1,6 @@
 import type { AppError } from '@lolraft/raft-core/client/internal';
 import { bugError } from '../errors.js';
+import { copyString } from './copy-string.js';
 
 /** The key of a row. Strings sort by UTF-16 code units, numbers by value, and tuples part by part. */
 export type Key = string | number | readonly (string | number)[];
@@ -58,6 +59,11 @@ export function encodeKey(key: Key): string {
   } else encoded = `\0${encodePart(key)}`;
   if (encoded.length > MAX_KEY_LENGTH) throw invalidKey(`of at most ${MAX_KEY_LENGTH} characters`);
   return encoded;
+}
+
+/** An encoded key that keeps no string of the app alive. That of a number or a tuple is a new string already. */
+export function storableKey(encoded: string): string {
+  return encoded.startsWith(NUMBER) || encoded.startsWith(TUPLE) ? encoded : copyString(encoded);
 }
 
 export function decodeKey(encoded: string): Key {

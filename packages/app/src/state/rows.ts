@@ -2,9 +2,8 @@ import type { RowChange, StateChanges, TableChanges } from './changes.js';
 import { newRow, newRowTree, type Row, type RowTree } from './tree.js';
 import { type Owners, ValueCheck } from './check-value.js';
 import { encode } from './codec.js';
-import { copyString } from './copy-string.js';
 import { decodeRow, encodeRow } from './row-codec.js';
-import { decodeKey, type Key } from './keys.js';
+import { decodeKey, type Key, storableKey } from './keys.js';
 import type { KeyRange, ReadSet } from './read-set.js';
 import { decodeCached, isUnchanged } from './row-cache.js';
 import { bugError, errorMessage, invalidValue } from '../errors.js';
@@ -203,7 +202,7 @@ export class Rows {
     }
     const text = isEvaluated ? encodeRow(value, name, owners, old?.text) : encode(value, name, owners);
     // The tree also takes the key of a row that it replaces.
-    return old?.text === text ? undefined : [copyString(key), newRow(key, text, value), old];
+    return old?.text === text ? undefined : [storableKey(key), newRow(key, text, value), old];
   }
 }
 

@@ -2,7 +2,7 @@ import { interopDefault } from '@lolraft/raft-core/client/internal';
 import btree from 'sorted-btree';
 import diff from 'sorted-btree/extended/diffAgainst.js';
 import { hashEncoded, hashKeyOrder, hashText } from './digest.js';
-import { heapBytesOfRow } from './heap-bytes.js';
+import { heapBytesOfRow, heapBytesOfText } from './heap-bytes.js';
 import { compareStrings } from './keys.js';
 
 /**
@@ -97,7 +97,10 @@ class DigestedTree extends interopDefault(btree)<string, Row> {
 
   /** Updates the sums last, so that they stay correct if a command catches a stack overflow. */
   replace(key: string, old: Row | undefined, row: Row | undefined): boolean {
-    const growth = heapBytesOfRow(key, row) - heapBytesOfRow(key, old);
+    const growth =
+      row !== undefined && old !== undefined
+        ? heapBytesOfText(row.text) - heapBytesOfText(old.text)
+        : heapBytesOfRow(key, row) - heapBytesOfRow(key, old);
     const result = row === undefined ? super.delete(key) : super.set(key, row);
     this.digest = (this.digest + (row?.digest ?? 0) - (old?.digest ?? 0)) | 0;
     this.keyOrder = (this.keyOrder + (row?.keyOrder ?? 0) - (old?.keyOrder ?? 0)) | 0;
