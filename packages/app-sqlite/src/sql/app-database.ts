@@ -120,7 +120,7 @@ export class AppDatabase implements Database {
     running = undefined;
   }
 
-  get #current(): AppDatabase {
+  #current(): AppDatabase {
     return running?.database ?? this;
   }
 
@@ -144,13 +144,13 @@ export class AppDatabase implements Database {
     const control = (sql: string): void =>
       this.#attempt(({ recording, size }) => {
         size?.add(sql, []);
-        const step = (): void => this.#current.#connection.run(sql);
+        const step = (): void => this.#current().#connection.run(sql);
         if (recording === undefined) step();
         else recording.run(sql, [], step);
       });
     const run = (...parameters: P): R => {
       control('SAVEPOINT _lol_part');
-      const { rowDigest } = this.#current;
+      const { rowDigest } = this.#current();
       const undoTasks = running?.call.environment.savepoint?.();
       const writes = running?.call.unrunWrites;
       const earlierWrites = new Set(writes?.keys());
@@ -159,7 +159,7 @@ export class AppDatabase implements Database {
       } catch (error) {
         undoTasks?.();
         for (const write of writes?.keys() ?? []) if (!earlierWrites.has(write)) writes?.delete(write);
-        this.#current.rowDigest = rowDigest;
+        this.#current().rowDigest = rowDigest;
         control('ROLLBACK TO _lol_part');
         throw error;
       } finally {
@@ -187,7 +187,7 @@ export class AppDatabase implements Database {
           if (query === undefined || prepared.kind !== 'read')
             throw refused(caller, 'it is only for a SELECT of a query');
           const reading =
-            this.#current.#readInWorker?.(prepared.sql, values, now, query, call, (row) => shape(row, prepared)) ??
+            this.#current().#readInWorker?.(prepared.sql, values, now, query, call, (row) => shape(row, prepared)) ??
             Promise.resolve(allRows(prepared, values, shape));
           return HandledPromise.resolve(reading).then((rows) => rows as Row[]);
         },
@@ -195,14 +195,14 @@ export class AppDatabase implements Database {
       );
     const intercepted = (parameters: SqlParameters): Row[] | undefined =>
       interceptor?.({ sql: text, readInWorker: (caller) => readInWorker(parameters, caller) }) as Row[] | undefined;
-    const statement: Statement<Row> = {
+    const statement: Statement<Row> & { safeIntegers(): Statement<Row> } = {
       run: (...parameters) => {
         if (intercepted(parameters) !== undefined) return { changes: 0, lastInsertRowid: 0 };
         return this.#execute(text, parameters, (prepared, values) => {
           const { native, columns, kind } = prepared;
           // A binding's `run` may stop at the first row.
           if (columns.length > 0) allRows(prepared, values, () => undefined);
-          const { changes, lastInsertRowid } = columns.length > 0 ? this.#current.#counters() : native.run(...values);
+          const { changes, lastInsertRowid } = columns.length > 0 ? this.#current().#counters() : native.run(...values);
           return {
             changes: kind === 'write' ? Number(changes) : 0,
             lastInsertRowid: fromSql(lastInsertRowid) as number | bigint,
@@ -224,9 +224,10 @@ export class AppDatabase implements Database {
         this.#execute(text, parameters, (prepared, values) => allRows(prepared, values, shape)),
       allInWorker: (...parameters) => readInWorker(parameters, 'allInWorker'),
       raw: () => this.#statement(text, true),
+      // Drizzle 1.0 calls this method of better-sqlite3. Integers are exact without it.
+      safeIntegers: () => statement,
     };
-    // Drizzle 1.0 calls this method of better-sqlite3. Integers are exact without it.
-    return Object.assign(statement, { safeIntegers: () => statement });
+    return statement;
   }
 
   #counters(): ReturnType<NativeStatement['run']> {
@@ -254,7 +255,7 @@ export class AppDatabase implements Database {
     run: (prepared: Prepared, values: SqlValue[], call: Call) => T,
     isInWorker = false,
   ): T {
-    const prepared = this.#attempt(() => cached(this.#current.#statements, text, this.#current.#compile));
+    const prepared = this.#attempt(() => cached(this.#current().#statements, text, this.#current().#compile));
     const { kind, queryOnly } = prepared;
     // Outside of `#attempt`, because a getter of the app may throw.
     const values = bindForApp(prepared.parameters, parameters);
@@ -271,13 +272,13 @@ export class AppDatabase implements Database {
             'a change of the schema',
             recording ? 'add a migration' : 'declare a new version, and change it in migrate',
           );
-        for (const name of indexedFunctions(text)) this.#current.#functions.indexed.add(name);
-        this.#current.schemaChanged();
+        for (const name of indexedFunctions(text)) this.#current().#functions.indexed.add(name);
+        this.#current().schemaChanged();
       }
       if (kind !== 'read') call.size?.add(prepared.sql, values.map(toCell));
       if (kind !== 'read') call.hasWritten = true;
       else if (!isInWorker) call.hasRead = true;
-      const connection = this.#current.#connection;
+      const connection = this.#current().#connection;
       const execute = (): T => run(prepared, values, call);
       const step = recording === undefined ? execute : (): T => recording.run(prepared.sql, cells, execute);
       return withRankErrorCode(
@@ -296,16 +297,16 @@ export class AppDatabase implements Database {
     if (call === undefined) throw lateUse('the database was used after its command or query had ended');
     if (call.failure !== undefined) throw call.failure;
     checkDeadline();
-    const { rowDigest } = this.#current;
+    const { rowDigest } = this.#current();
     try {
       if (call.hasFailedStatement === true) checkStack();
       return run(call);
     } catch (thrown) {
       call.hasFailedStatement = true;
-      this.#current.rowDigest = rowDigest;
+      this.#current().rowDigest = rowDigest;
       const error = asAppError(thrown, call.mode !== 'read') ?? (thrown as Error);
       if (isColumnError(thrown)) columnErrors.add(error);
-      if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#current.#connection.inTransaction))
+      if (!(error instanceof AppError) || (call.mode !== 'read' && !this.#current().#connection.inTransaction))
         call.failure = error;
       throw warnIfUnhandled(error);
     }

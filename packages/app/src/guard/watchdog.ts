@@ -162,16 +162,16 @@ export class Watchdog {
 
   /** The latest notice of the running call. */
   get notice(): (typeof CAUSES)[number] {
-    return this.#isMeasured ? CAUSES[Atomics.load(this.#cells, CELL.notice)] : undefined;
+    return this.#isMeasured() ? CAUSES[Atomics.load(this.#cells, CELL.notice)] : undefined;
   }
 
-  get #isMeasured(): boolean {
+  #isMeasured(): boolean {
     return Atomics.load(this.#cells, CELL.measured) === this.#serial;
   }
 
   /** Returns why the running call has to fail, at most once for each tick of the thread. The call must then fail. */
   check(): Excess | undefined {
-    if (!this.#isMeasured) return undefined;
+    if (!this.#isMeasured()) return undefined;
     const milliseconds = Atomics.load(this.#cells, CELL.excess);
     if (milliseconds === this.#excess && this.#heap !== undefined) return undefined;
     this.#excess = milliseconds;
