@@ -13,6 +13,7 @@ export {
   sessionHex,
   requestTooLong,
   MAX_KEPT_SESSIONS,
+  MAX_OPERATIONS,
   DEFAULT_LIST,
   DEFAULT_NAMESPACE,
   MAX_REQUEST_BYTES,

@@ -7,6 +7,7 @@ export type {
   BarrierOptions,
   CampaignOptions,
   InSession,
+  LeadOptions,
   LockClientOptions,
   SemaphoreOptions,
   SessionOptions,
@@ -15,6 +16,7 @@ export type { Session } from './client/sessions/client-session.js';
 
 // Locks, elections and barriers.
 export type { Lock, ReleaseOptions } from './client/hold.js';
+export type { Held } from './client/work.js';
 export type { Leadership } from './client/leadership.js';
 export type { Barrier, BarrierWait } from './client/barrier.js';
 

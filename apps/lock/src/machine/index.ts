@@ -1,4 +1,4 @@
-export type * from './model/commands.js';
+export * from './model/commands.js';
 export type * from './model/events.js';
 export * from './model/ids.js';
 export * from './model/queries.js';

@@ -4,10 +4,12 @@ import {
   type AppliedCommand,
   ClosedError,
   type RaftApp,
+  requireClusterVersion,
   type RestoreCommand,
   type SnapshotSource,
   type StoredSnapshot,
   UnknownEntryError,
+  type ValidationInfo,
 } from '@lolraft/raft-core';
 import { createHash } from 'node:crypto';
 import { errorMessage, positionAt, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
@@ -15,14 +17,14 @@ import { encodeQueryResponse } from './codec/query-response-codec.js';
 import { decodeCommand } from './codec/command-codec.js';
 import { decodeQuery } from './codec/query-codec.js';
 import { encodeResult } from './codec/result-codec.js';
-import type { Acquire, Command } from './model/commands.js';
+import { type Command, UPGRADE_VERSION } from './model/commands.js';
 import type { LockListener } from './model/events.js';
 import type { SessionId } from './model/ids.js';
 import type { SessionInfo } from './model/queries.js';
 import type { AcquireResult } from './model/results.js';
 import { decodeState } from './snapshot/decode-state.js';
 import { encodeState } from './snapshot/encode-state.js';
-import { decided } from './state/acquire.js';
+import { type AnyAcquire, decided } from './state/acquire.js';
 import { runQuery, sessionInfo } from './state/query.js';
 import { execute } from './state/machine.js';
 import { applyRecovery, isRecoveryCommand, recoveryCommand, takeToken } from './state/recovery.js';
@@ -110,9 +112,11 @@ export class LockApp implements RaftApp {
     this.#onEvents(last, [{ type: 'reset' }]);
   }
 
-  /** @throws {RaftError} if this node cannot decode the command. */
-  validate(payload: Uint8Array): void {
-    decodeCommand(payload);
+  /** @throws {RaftError} if a member may be unable to decode the command. */
+  validate(payload: Uint8Array, info?: ValidationInfo): void {
+    const { type } = decodeCommand(payload);
+    if (type === 'upgrade' || type === 'acquireSeparately')
+      requireClusterVersion(UPGRADE_VERSION, info?.clusterVersion ?? 0, 'a separate request for a lock');
   }
 
   /** Records the time that sessions have left. @throws {RaftError} if a write fails. */
@@ -138,7 +142,7 @@ export class LockApp implements RaftApp {
   }
 
   /** The result that a retry of this request would get, or undefined if this node does not know the outcome. */
-  decided(command: Acquire): AcquireResult | undefined {
+  decided(command: AnyAcquire): AcquireResult | undefined {
     return decided(this.#store, command);
   }
 

@@ -11,6 +11,7 @@ import type {
   SessionId,
 } from '../machine/index.js';
 import type { Commands } from './commands.js';
+import { knownResults } from './known-results.js';
 import { rejectionError, type Rejection } from './messages/errors.js';
 import { sessionOf, wantOf } from './messages/requests.js';
 import type { Tally } from './metrics/tally.js';
@@ -19,7 +20,7 @@ import type { RequestState, WaitRegistry } from './waiting/wait-registry.js';
 
 export interface AcquireHandlerDeps {
   readonly clock: Clock;
-  readonly app: Pick<LockApp, 'decided'>;
+  readonly app: Pick<LockApp, 'decided' | 'store'>;
   readonly commands: Commands;
   readonly leadership: Leadership;
   readonly keeper: SessionKeeper;
@@ -78,26 +79,9 @@ export class AcquireHandler {
    */
   async #run(command: Acquire, context: MethodContext, waitMode: WaitMode): Promise<AcquireResult> {
     const { commands, keeper } = this.#deps;
-    const known = await this.#knownResult(command);
+    const [known] = await knownResults(this.#deps, command.session, [command]);
     if (known !== undefined) return known;
     return commands.runFor(keeper, command, waitMode.type === 'for' && waitMode.milliseconds > 0 ? {} : context);
-  }
-
-  /**
-   * Returns the stored outcome of a retried request. After a leader change, all waiting clients retry at the new
-   * leader. To avoid overloading it, retries append no log entries and share one quorum round, like keep-alives.
-   * @returns undefined if the request is new or unknown on this node.
-   */
-  async #knownResult(command: Acquire): Promise<AcquireResult | undefined> {
-    const { app, leadership, keeper } = this.#deps;
-    leadership.require();
-    keeper.heard(command.session);
-    // Until a new leader has applied the entries of earlier terms, it would mistake retries for new requests.
-    if (!keeper.hasBegun) await leadership.confirm();
-    if (app.decided(command) === undefined) return undefined;
-    // Confirms leadership and clears any checkpoint, because the response promises the session its full TTL.
-    await keeper.keepAlive([command.session]);
-    return app.decided(command);
   }
 
   async #wait(

@@ -7,8 +7,10 @@ import {
   encodeCommand,
   type ExpireResult,
   type ExpireSessions,
+  type LockApp,
   type ResultOf,
   type SessionId,
+  UPGRADE_VERSION,
 } from '../machine/index.js';
 import type { LockGroup } from './lock-group.js';
 import type { SessionKeeper } from './sessions/session-keeper.js';
@@ -20,14 +22,17 @@ import type { SessionKeeper } from './sessions/session-keeper.js';
 export class Commands {
   readonly #group: LockGroup;
   readonly #leadership: Leadership;
+  readonly #app: Pick<LockApp, 'store'>;
+  #upgrading: Promise<unknown> | undefined;
 
-  constructor(group: LockGroup, leadership: Leadership) {
+  constructor(group: LockGroup, leadership: Leadership, app: Pick<LockApp, 'store'>) {
     this.#group = group;
+    this.#app = app;
     this.#leadership = leadership;
   }
 
   /**
-   * Appends a command and waits until this node has applied it.
+   * Appends a command and waits until this node has applied it. After the upgrade, the log has the order of the calls.
    * @throws {InvalidArgumentError} if the command is invalid in any state.
    * @throws {NotLeaderError} if this node is not the leader.
    */
@@ -37,12 +42,19 @@ export class Commands {
   ): Promise<ResultOf[C['type']]> {
     const payload = encodeCommand(command);
     this.#leadership.require();
+    if (command.type !== 'upgrade' && this.#isUpgradeDue())
+      await (this.#upgrading ??= this.run({ type: 'upgrade' }).finally(() => (this.#upgrading = undefined)));
     const { value } = await this.#group.write(
       payload,
       { signal, timeout: remaining, acknowledge: 'apply' },
       NO_FORWARDING,
     );
     return resultOf<C['type']>(value ?? new Uint8Array());
+  }
+
+  #isUpgradeDue(): boolean {
+    // eslint-disable-next-line no-restricted-properties -- callers may implement the released type `LockGroup`
+    return !this.#app.store.isUpgraded && this.#group.consensusState.configuration.clusterVersion >= UPGRADE_VERSION;
   }
 
   /** Like `run`, for a command from a session's client. Renews the session before and after the command. */

@@ -20,8 +20,10 @@ import { LockMethods } from './methods.js';
 import { Tally } from './metrics/tally.js';
 import { mountedService } from './mount.js';
 import { DEFAULT_LOCK_SERVICE_OPTIONS, type LockServiceOptions } from './options.js';
+import { SeparateHandler } from './separate-handler.js';
 import { sessionCheckpoints } from './sessions/session-checkpoints.js';
 import { SessionKeeper } from './sessions/session-keeper.js';
+import { SessionChanges } from './waiting/session-changes.js';
 import { WaitRegistry } from './waiting/wait-registry.js';
 import { Watches } from './watching/watches.js';
 
@@ -66,6 +68,7 @@ export class LockService implements Disposable {
   readonly #leadership: Leadership;
   readonly #keeper: SessionKeeper;
   readonly #waits: WaitRegistry;
+  readonly #changes: SessionChanges;
   readonly #watches: Watches;
   readonly #unsubscribes: (() => void)[];
   /** The leader term that the waiting calls belong to. */
@@ -79,7 +82,7 @@ export class LockService implements Disposable {
     this.#deps = deps;
     const leadership = new Leadership(group, ANY_QUERY, clock);
     this.#leadership = leadership;
-    const commands = new Commands(group, leadership);
+    const commands = new Commands(group, leadership, app);
     this.#keeper = new SessionKeeper(
       {
         clock,
@@ -116,7 +119,9 @@ export class LockService implements Disposable {
     const { maxWatches, maxWatchEvents: maxEvents } = options;
     this.#watches = new Watches({ group, app, feed, tally, maxWatches, maxEvents });
     this.methods = new LockMethods(handlerDeps, acquireHandler, new QueryHandler(group));
-    this.mounted = mountedService(this.methods, this.#watches, options);
+    this.#changes = new SessionChanges({ clock, app, feed, tally });
+    const separate = new SeparateHandler(handlerDeps, this.#changes);
+    this.mounted = mountedService(this.methods, this.#watches, separate, options);
     this.#unsubscribes = [
       feed.watch((index, events) => {
         this.#applied(index, events);
@@ -129,7 +134,7 @@ export class LockService implements Disposable {
         if (id === group.id && repairing) this.#watches.failAll(new UnavailableError(message, 'not_applied'));
       }),
       deps.events.on('stopped', ({ group: id, error }) => {
-        if (id === group.id) this.#waits.failAll(() => error);
+        if (id === group.id) this.#failWaits(() => error);
       }),
     ];
     this.#stateChanged();
@@ -140,13 +145,19 @@ export class LockService implements Disposable {
     if (term === this.#term) return;
     this.#term = term;
     // Fail the calls even if this node is leader again. The queues are replicated, so retries keep their positions.
-    this.#waits.failAll(() => this.#leadership.notLeader());
+    this.#failWaits(() => this.#leadership.notLeader());
     this.#keeper.stateChanged();
+  }
+
+  #failWaits(error: () => Error): void {
+    this.#waits.failAll(error);
+    this.#changes.failAll(error);
   }
 
   #applied(index: number, events: readonly LockEvent[]): void {
     this.#keeper.applied(events);
     this.#waits.applied(events);
+    this.#changes.applied(index, events);
     this.#watches.applied(index, events);
     const { tally } = this;
     for (const event of events) {
@@ -164,7 +175,7 @@ export class LockService implements Disposable {
       objects: trees.objects.size,
       holds: trees.held.size,
       waiters: trees.waiting.size,
-      waitingRequests: this.#waits.size,
+      waitingRequests: this.#waits.size + this.#changes.waiting,
       watches: this.#watches.size,
       confirmations: this.#leadership.confirmations,
       stoodStill: this.#keeper.stoodStill,
@@ -178,7 +189,7 @@ export class LockService implements Disposable {
   close(): void {
     for (const unsubscribe of this.#unsubscribes.splice(0)) unsubscribe();
     this.#keeper.close();
-    this.#waits.failAll(() => new ClosedError('the lock service', 'unknown'));
+    this.#failWaits(() => new ClosedError('the lock service', 'unknown'));
     this.#watches.close();
   }
 

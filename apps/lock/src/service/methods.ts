@@ -29,7 +29,7 @@ export class LockMethods {
     const namespace = namespaceOf(request.namespace);
     const result = await commands.runFor(keeper, { type: 'openSession', session, namespace, owner, ttlMs }, context);
     if (result.type !== 'opened') throw rejectionError(result);
-    return { ttl: ttlMs };
+    return { ttl: ttlMs, separateRequests: this.#deps.app.store.isUpgraded };
   }
 
   async keepAlive({ sessions }: proto.KeepAliveRequest): Promise<proto.KeepAliveResponse.$Properties> {
@@ -39,7 +39,7 @@ export class LockMethods {
     const { keeper, tally } = this.#deps;
     const ttls = await keeper.keepAlive(ids);
     tally.keepAlives += ttls.length;
-    return { sessions: ttls.map((ttl) => ({ ttl })) };
+    return { sessions: ttls.map((ttl) => ({ ttl })), separateRequests: this.#deps.app.store.isUpgraded };
   }
 
   async closeSession(
@@ -107,7 +107,7 @@ export class LockMethods {
 }
 
 /** A repeated release succeeds. */
-function toReleaseResponse(result: ReleaseResult): proto.ReleaseResponse.$Properties {
+export function toReleaseResponse(result: ReleaseResult): proto.ReleaseResponse.$Properties {
   switch (result.type) {
     case 'released':
       return { left: result.left };

@@ -11,6 +11,7 @@ import { InvalidArgumentError, type MethodContext, type MountedMethod, type Moun
 import { errorMessage } from '@lolraft/raft-core/internal';
 import type { LockMethods } from './methods.js';
 import type { LockServiceOptions } from './options.js';
+import type { SeparateHandler } from './separate-handler.js';
 import type { Watches } from './watching/watches.js';
 
 /** @throws {InvalidArgumentError} if the bytes are too long or not a valid message of this type. */
@@ -28,6 +29,7 @@ function decodeRequest<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
 export function mountedService(
   methods: LockMethods,
   watches: Watches,
+  separate: SeparateHandler,
   { maxWaiting, maxWatches, maxCalls }: LockServiceOptions,
 ): MountedService {
   const unary = <Q, A>(
@@ -53,6 +55,8 @@ export function mountedService(
     Release: unary('Release', proto.ReleaseRequest, proto.ReleaseResponse, (q, c) => methods.release(q, c)),
     Leave: unary('Leave', proto.LeaveRequest, proto.LeaveResponse, (q, c) => methods.leave(q, c)),
     Proclaim: unary('Proclaim', proto.ProclaimRequest, proto.ProclaimResponse, (q, c) => methods.proclaim(q, c)),
+    Submit: unary('Submit', proto.SubmitRequest, proto.SubmitResponse, (q, c) => separate.submit(q, c)),
+    Poll: unary('Poll', proto.PollRequest, proto.PollResponse, (q, c) => separate.poll(q, c)),
     Check: unary('Check', proto.CheckRequest, proto.CheckResponse, (q, c) => lookUps.check(q, c)),
     Describe: unary('Describe', proto.DescribeRequest, proto.DescribeResponse, (q, c) => lookUps.describe(q, c)),
     ListObjects: unary('ListObjects', proto.ListObjectsRequest, proto.ListObjectsResponse, (q, c) =>

@@ -17,7 +17,7 @@ describe('a request to the lock service', () => {
     },
   } as unknown as LockMethods;
   const watches = {} as unknown as Watches;
-  const service = mountedService(methods, watches, DEFAULT_LOCK_SERVICE_OPTIONS);
+  const service = mountedService(methods, watches, {} as never, DEFAULT_LOCK_SERVICE_OPTIONS);
   const keep = async (sessions: number): Promise<unknown> => {
     const id = new Uint8Array(SESSION_BYTES);
     const bytes = encodeMessage(proto.KeepAliveRequest, { sessions: Array<Uint8Array>(sessions).fill(id) });

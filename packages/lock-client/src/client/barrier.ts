@@ -1,10 +1,8 @@
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import { type Clock, InvalidArgumentError } from '@lolraft/raft-core';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
-import type { ClientSession } from './sessions/client-session.js';
-import type { Hold } from './hold.js';
+import type { Acquired } from './acquire.js';
 import { NotHeldError } from './lock-error.js';
 import { checkWait } from './options.js';
-import { barrierWant } from './wants.js';
 
 export interface BarrierWait {
   /** Milliseconds. By default there is no limit. */
@@ -31,7 +29,7 @@ export interface Barrier extends AsyncDisposable {
    */
   enter(options?: BarrierWait): Promise<void>;
   /**
-   * Waits until all other parties of this round have left, or their sessions have ended.
+   * Waits until all other parties of this round have left, or their sessions have ended. A repeated call succeeds.
    * @throws {NotAcquiredError} if they do not leave in time. This party is still inside then, and may leave again;
    *   {LockLostError} if it is not inside any more.
    */
@@ -42,22 +40,28 @@ export interface Barrier extends AsyncDisposable {
 
 export class ClientBarrier implements Barrier {
   readonly name: string;
-  readonly #parties: number;
-  readonly #session: () => Promise<ClientSession>;
+  readonly #clock: Clock;
+  readonly #acquire: (options: BarrierWait) => Promise<Acquired>;
   /** Closes the barrier's own session, if it opened one. */
   readonly #dispose: () => Promise<void>;
   /** Set while this party is inside, and still set if its hold is lost. */
-  #entered: { readonly hold: Hold; readonly session: ClientSession } | undefined;
+  #entered: Acquired | undefined;
+  #hasLeft = false;
   #isBusy = false;
 
-  constructor(name: string, parties: number, session: () => Promise<ClientSession>, dispose: () => Promise<void>) {
+  constructor(
+    name: string,
+    clock: Clock,
+    acquire: (options: BarrierWait) => Promise<Acquired>,
+    dispose: () => Promise<void>,
+  ) {
     this.name = name;
-    this.#parties = parties;
-    this.#session = session;
+    this.#clock = clock;
+    this.#acquire = acquire;
     this.#dispose = dispose;
   }
 
-  #requireEntered(): { readonly hold: Hold; readonly session: ClientSession } {
+  #requireEntered(): Acquired {
     if (this.#entered === undefined) throw new NotHeldError(`barrier ${this.name} was not entered`);
     return this.#entered;
   }
@@ -72,23 +76,24 @@ export class ClientBarrier implements Barrier {
 
   async enter(options: BarrierWait = {}): Promise<void> {
     warnOfUnknownOptions('Barrier.enter', options, { wait: true, signal: true });
-    checkWait(options);
     if (this.#entered?.hold.isHeld === true) throw new InvalidArgumentError(`barrier ${this.name} is entered already`);
     await this.#runExclusively(async () => {
-      const session = await this.#session();
-      const hold = await session.requests.acquire(this.name, barrierWant(this.#parties), options);
-      this.#entered = { hold, session };
+      this.#hasLeft = false;
+      this.#entered = await this.#acquire(options);
     });
   }
 
   async leave(options: BarrierWait = {}): Promise<void> {
     warnOfUnknownOptions('Barrier.leave', options, { wait: true, signal: true });
     checkWait(options);
+    if (this.#hasLeft) return;
+    const { wait = Infinity, signal } = options;
     const { hold, session } = this.#requireEntered();
     if (!hold.isHeld) throw hold.signal.reason;
     await this.#runExclusively(async () => {
-      await session.requests.leave(hold, options);
+      await session.requests.leave(hold, { until: this.#clock.now() + wait, signal });
       this.#entered = undefined;
+      this.#hasLeft = true;
     });
   }
 

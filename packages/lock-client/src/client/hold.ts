@@ -25,7 +25,10 @@ export interface Lock extends AsyncDisposable {
   readonly token: number;
   /** Whether you still hold it. */
   readonly isHeld: boolean;
-  /** Fires with a `LockLostError` when you do not hold it any more, also if you released it. */
+  /**
+   * Fires with a `LockLostError` when you do not hold it any more, also if you released it. Unless it was broken, no
+   * other holder follows before you release it, or the session's `grace` has passed.
+   */
   readonly signal: AbortSignal;
   /**
    * Releases the lock. You stop holding it as soon as you call this. Resolves when the cluster has released it, or
@@ -55,7 +58,10 @@ export class Hold implements Lock {
   readonly request: number;
   readonly #token: number;
   readonly #holder: Holder;
-  readonly #lost = new AbortController();
+  /** An error and a signal cost more than a grant, so both are made at their first use. */
+  #loss: { readonly why: LossCause; readonly cause: unknown } | undefined;
+  #controller: AbortController | undefined;
+  #released: PromiseWithResolvers<void> | undefined;
 
   constructor(holder: Holder, name: string, request: number, token: number) {
     this.#holder = holder;
@@ -65,8 +71,7 @@ export class Hold implements Lock {
   }
 
   get token(): number {
-    this.#holder.check();
-    if (this.#lost.signal.aborted) throw this.#lost.signal.reason;
+    if (!this.isHeld) throw this.signal.reason;
     return this.#token;
   }
 
@@ -77,22 +82,46 @@ export class Hold implements Lock {
 
   get isHeld(): boolean {
     this.#holder.check();
-    return !this.#lost.signal.aborted;
+    return this.#loss === undefined;
   }
 
   get signal(): AbortSignal {
     this.#holder.check();
-    return this.#lost.signal;
+    this.#controller ??= new AbortController();
+    this.#abortIfLost();
+    return this.#controller.signal;
+  }
+
+  /** Unlike `isHeld`, this does not check the clock. */
+  get isLost(): boolean {
+    return this.#loss !== undefined;
+  }
+
+  /** Whether `signal` was read. */
+  get hasSignal(): boolean {
+    return this.#controller !== undefined;
   }
 
   /** Marks the hold as lost. Only the first cause is kept. */
   lose(why: LossCause, cause?: unknown): void {
-    if (!this.#lost.signal.aborted) this.#lost.abort(new LockLostError(this.name, this.#token, why, cause));
+    this.#loss ??= { why, cause };
+    this.#abortIfLost();
+  }
+
+  #abortIfLost(): void {
+    if (this.#loss !== undefined && this.#controller?.signal.aborted === false)
+      this.#controller.abort(new LockLostError(this.name, this.#token, this.#loss.why, this.#loss.cause));
+  }
+
+  /** Resolves at the next call of `release`. */
+  whenReleased(): Promise<void> {
+    return (this.#released ??= Promise.withResolvers()).promise;
   }
 
   release(options: ReleaseOptions = {}): Promise<void> {
     warnOfUnknownOptions('Lock.release', options, { signal: true, timeout: true });
     this.lose('released');
+    this.#released?.resolve();
     return this.#holder.giveBack(this, options);
   }
 

@@ -16,10 +16,11 @@ import {
   stakeView,
 } from '../model/views.js';
 import { sessionBytes } from '../protocol/session-id.js';
-import { type Barrier, ClientBarrier } from './barrier.js';
+import { type Acquired, acquire } from './acquire.js';
+import { type Barrier, type BarrierWait, ClientBarrier } from './barrier.js';
 import { ClientSession, type Session } from './sessions/client-session.js';
 import { EndSignal } from './end-signal.js';
-import type { Hold, Lock } from './hold.js';
+import type { Lock } from './hold.js';
 import { HeldLeadership, type Leadership, valueBytes } from './leadership.js';
 import { LockCalls } from './lock-calls.js';
 import { NotAcquiredError } from './lock-error.js';
@@ -30,28 +31,30 @@ import {
   type CampaignOptions,
   type CheckedSession,
   checkedSession,
-  checkWait,
   DEFAULT_SESSION,
   type InSession,
+  type LeadOptions,
   type LockClientOptions,
   type SemaphoreOptions,
   type SessionOptions,
 } from './options.js';
 import { SessionPool } from './sessions/session-pool.js';
-import { electionWant, MUTEX, permitsWant, READ, type Want, WRITE } from './wants.js';
+import { barrierWant, electionWant, MUTEX, permitsWant, READ, type Want, WRITE } from './wants.js';
+import { type Held, leadUntilDone, workUnder } from './work.js';
 
 /** Options of calls that look something up or administer the service. */
 export interface NamespaceOptions extends CallerOptions {
   readonly namespace?: string;
 }
 
-const SESSION_OPTIONS = { ttl: true, owner: true, namespace: true, signal: true };
+const SESSION_OPTIONS = { ttl: true, grace: true, owner: true, namespace: true, signal: true };
 const BARRIER_OPTIONS = { parties: true, session: true, ttl: true, namespace: true };
 const TRY_ACQUIRE_OPTIONS = { session: true, signal: true, ttl: true, namespace: true, atLeastFor: true };
 const NAMESPACE_OPTIONS = { namespace: true, ...CALLER_OPTIONS };
 const ACQUIRE_OPTIONS = { ...TRY_ACQUIRE_OPTIONS, wait: true };
 const DESCRIBE_OPTIONS = { ...NAMESPACE_OPTIONS, limit: true };
 const CAMPAIGN_OPTIONS = { ...ACQUIRE_OPTIONS, value: true };
+const LEAD_OPTIONS = { value: true, signal: true, ttl: true, namespace: true };
 const SEMAPHORE_OPTIONS = { ...ACQUIRE_OPTIONS, permits: true, weight: true };
 
 /**
@@ -61,8 +64,8 @@ const SEMAPHORE_OPTIONS = { ...ACQUIRE_OPTIONS, permits: true, weight: true };
  * Locks are not reentrant: two handles of one client, or of one session, also wait for each other. Every call settles.
  * It fails with a `LockError` if the service rejects it, and otherwise with a `RaftError`.
  *
- * A request that ends without a lock is withdrawn in the background. A client has at most 1,024 sessions. Each waiting
- * call takes one of its `maxWaiting` slots, and so does each session with requests.
+ * A request that ends without a lock is withdrawn in the background. A client has at most 1,024 sessions. Each one with
+ * requests takes one of its `maxWaiting` slots. Below cluster version 11, so does each waiting call.
  */
 export class LockClient implements AsyncDisposable {
   /** The underlying Raft client, for status and addresses. */
@@ -79,8 +82,8 @@ export class LockClient implements AsyncDisposable {
    * @throws {InvalidArgumentError} that says which option is wrong.
    */
   constructor(options: LockClientOptions) {
-    const { ttl, owner, namespace, clock = systemClock(), timeout = 10_000, ...raftOptions } = options;
-    this.#defaults = checkedSession(defined({ ttl, owner, namespace }), DEFAULT_SESSION);
+    const { ttl, grace, owner, namespace, clock = systemClock(), timeout = 10_000, ...raftOptions } = options;
+    this.#defaults = checkedSession(defined({ ttl, grace, owner, namespace }), DEFAULT_SESSION);
     this.#clock = clock;
     // No Raft client session is needed: the lock service deduplicates by its own request ids.
     this.raft = new RaftClient({ ...raftOptions, clock, timeout, session: false });
@@ -97,17 +100,14 @@ export class LockClient implements AsyncDisposable {
     return this.#pool.open(checkedSession(options, this.#defaults), options.signal);
   }
 
-  async #sessionFor({ session, ttl, namespace }: InSession, signal?: AbortSignal): Promise<ClientSession> {
-    if (session === undefined)
-      return this.#pool.shared(checkedSession(defined({ ttl, namespace }), this.#defaults), signal);
+  async #sessionFor({ session, ttl, namespace }: InSession): Promise<ClientSession> {
+    if (session === undefined) return this.#pool.shared(checkedSession(defined({ ttl, namespace }), this.#defaults));
     if (session instanceof ClientSession && this.#pool.has(session)) return session;
     throw new InvalidArgumentError('the session belongs to another client');
   }
 
-  async #acquire(name: string, want: Want, options: AcquireOptions): Promise<{ hold: Hold; session: ClientSession }> {
-    checkWait(options);
-    const session = await this.#sessionFor(options, options.signal);
-    return { session, hold: await session.requests.acquire(name, want, options) };
+  #acquire(name: string, want: Want, options: AcquireOptions): Promise<Acquired> {
+    return acquire(this.#pool, () => this.#sessionFor(options), name, want, options);
   }
 
   /**
@@ -117,6 +117,32 @@ export class LockClient implements AsyncDisposable {
   async acquire(name: string, options: AcquireOptions = {}): Promise<Lock> {
     warnOfUnknownOptions('LockClient.acquire', options, ACQUIRE_OPTIONS);
     return (await this.#acquire(name, MUTEX, options)).hold;
+  }
+
+  /**
+   * Runs `work` while holding a mutex, and releases that when the work has ended.
+   * @returns the result of `work`.
+   * @throws as `acquire` and `work`, and {LockLostError} if the lock was lost before the work had ended.
+   */
+  async using<T>(name: string, work: (held: Held) => T, options: AcquireOptions = {}): Promise<Awaited<T>> {
+    warnOfUnknownOptions('LockClient.using', options, ACQUIRE_OPTIONS);
+    checkWork(work);
+    return await workUnder((await this.#acquire(name, MUTEX, options)).hold, work, options.signal);
+  }
+
+  /**
+   * Campaigns, and runs `work` while this client leads. After a loss, it waits for the work to end, and campaigns
+   * again. It resigns and resolves if the work returns while it leads, the signal fires, or the client closes.
+   * @throws as `campaign`, and what `work` throws before its signal has fired.
+   */
+  async lead(name: string, work: (held: Held) => unknown, options: LeadOptions = {}): Promise<void> {
+    warnOfUnknownOptions('LockClient.lead', options, LEAD_OPTIONS);
+    checkWork(work);
+    const { value = '', signal, ttl, namespace } = options;
+    const want = electionWant(valueBytes(value));
+    const request = defined({ signal, ttl, namespace });
+    const term = async (): Promise<unknown> => workUnder((await this.#acquire(name, want, request)).hold, work, signal);
+    await leadUntilDone(term, name, () => this.#closed.isOver || signal?.aborted === true);
   }
 
   /** Acquires a mutex if it is free. Resolves with undefined if it is not. */
@@ -147,7 +173,7 @@ export class LockClient implements AsyncDisposable {
 
   /**
    * Acquires permits of a semaphore, in the order of the requests.
-   * @throws as `acquire`, and {SizeMismatchError} if others use it with another number of permits.
+   * @throws as `acquire`.
    */
   async semaphore(name: string, options: SemaphoreOptions): Promise<Lock> {
     warnOfUnknownOptions('LockClient.semaphore', options, SEMAPHORE_OPTIONS);
@@ -193,7 +219,9 @@ export class LockClient implements AsyncDisposable {
       const opened = await own?.catch(() => undefined);
       await opened?.[Symbol.asyncDispose]();
     };
-    return new ClientBarrier(name, options.parties, session, dispose);
+    const enter = (wait: BarrierWait): Promise<Acquired> =>
+      acquire(this.#pool, session, name, barrierWant(options.parties), { ...options, ...wait });
+    return new ClientBarrier(name, this.#clock, enter, dispose);
   }
 
   #namespace({ namespace = this.#defaults.namespace }: NamespaceOptions): { namespace: string } {
@@ -282,8 +310,9 @@ export class LockClient implements AsyncDisposable {
   }
 
   /**
-   * Closes the client. All its holds are lost immediately. Resolves when the cluster has ended the sessions, or has
-   * not responded for two seconds. Sessions that could not be closed end after their `ttl`. Idempotent.
+   * Closes the client. All its holds are lost immediately, and work that has their signals gets the `grace` to release
+   * them. Resolves when the cluster has then ended the sessions, or has not responded for two seconds.
+   * Sessions that could not be closed end after their `ttl`. Idempotent.
    */
   close(): Promise<void> {
     this.#closing ??= this.#close();
@@ -299,6 +328,10 @@ export class LockClient implements AsyncDisposable {
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+function checkWork(work: unknown): void {
+  if (typeof work !== 'function') throw new InvalidArgumentError('the work must be a function: pass options after it');
 }
 
 function callerOptions({ signal, timeout, traceparent, tracestate }: CallerOptions): CallerOptions {

@@ -1,5 +1,5 @@
 import { decodeMessage } from '@lolraft/proto-kit';
-import { AppError, type Outcome } from '@lolraft/raft-core';
+import { AppError, type Outcome, RaftError } from '@lolraft/raft-core';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { proto } from '../codec/generated.js';
 import { kindOf } from '../model/kinds.js';
@@ -16,7 +16,7 @@ import type { KindName } from '../protocol/kinds.js';
  *   have been granted.
  * - `NOT_HELD`: The session does not hold this, or nothing is held under this token.
  * - `KIND_MISMATCH`: The object is in use as another `kind`.
- * - `SIZE_MISMATCH`: The object is in use with another number of permits or parties, its `size`.
+ * - `SIZE_MISMATCH`: The object is in use with another `size`: a barrier, or a semaphore below cluster version 11.
  * - `UPGRADE_REFUSED`: The session holds or awaits the read lock, so it would deadlock. Release that first.
  * - `QUOTA_EXCEEDED`: The `quota` has reached its `limit`.
  * - `REUSED`: The request id or session id was used before with other arguments.
@@ -85,7 +85,7 @@ export class KindMismatchError extends LockError {
   }
 }
 
-/** The semaphore or barrier is in use with another size. */
+/** The barrier is in use with another size. Below cluster version 11, that also holds for a semaphore. */
 export class SizeMismatchError extends LockError {
   readonly size: number;
 
@@ -162,6 +162,13 @@ const EXPLANATIONS: Readonly<Record<LossCause, string>> = {
   released: 'it was released',
   closed: 'its session was closed',
 };
+
+/** Whether the cluster could not be reached, or had no leader. */
+export function isOutage(error: unknown): boolean {
+  return error instanceof RaftError && OUTAGE_CODES.includes(error.code);
+}
+
+const OUTAGE_CODES: readonly string[] = ['DEADLINE_EXCEEDED', 'UNAVAILABLE', 'NOT_LEADER', 'LEADERSHIP_LOST'];
 
 /** Converts an error of the lock service to its `LockError` class. Returns other errors unchanged. */
 export function asLockError(error: unknown): unknown {

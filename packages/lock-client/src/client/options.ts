@@ -6,10 +6,15 @@ import type { Session } from './sessions/client-session.js';
 /** Options of a session. */
 export interface SessionOptions {
   /**
-   * Milliseconds after which the session ends without a keep-alive, releasing its holds. Choose more than the cluster
+   * Milliseconds after which the session ends without a keep-alive, and its holds are lost. Choose more than the cluster
    * needs to elect a leader; otherwise every leader change ends the session. Default: 10,000.
    */
   readonly ttl?: number;
+  /**
+   * Milliseconds that your work has to end after `Lock.signal` has fired. The cluster keeps the session for that much
+   * longer than `ttl`. Default: half of `ttl`.
+   */
+  readonly grace?: number;
   /** A human-readable label for the client, which `lock info` shows. Default: none. */
   readonly owner?: string;
   /** The namespace of its locks. Each namespace has its own names and quotas. Default: `default`. */
@@ -34,7 +39,7 @@ export interface AcquireOptions extends InSession {
   readonly signal?: AbortSignal;
   /**
    * Milliseconds to wait in the queue; 0 means no wait. Default: no limit. Reaching the cluster may add up to
-   * `timeout`.
+   * `timeout`. The wait outlasts an outage, unless you pass a `session`.
    */
   readonly wait?: number;
   /**
@@ -46,7 +51,7 @@ export interface AcquireOptions extends InSession {
 }
 
 export interface SemaphoreOptions extends AcquireOptions {
-  /** How many permits the semaphore has. All its users have to name the same number. */
+  /** How many permits the semaphore has. If its holders have named another number, this waits for them. */
   readonly permits: number;
   /** How many permits to take. Default: 1. */
   readonly weight?: number;
@@ -57,6 +62,8 @@ export interface CampaignOptions extends AcquireOptions {
   readonly value?: Uint8Array | string;
 }
 
+export type LeadOptions = Pick<CampaignOptions, 'value' | 'signal' | 'ttl' | 'namespace'>;
+
 export interface BarrierOptions extends InSession {
   /** How many parties must arrive before all enter. */
   readonly parties: number;
@@ -64,19 +71,33 @@ export interface BarrierOptions extends InSession {
 
 export interface CheckedSession {
   readonly ttl: number;
+  /** Undefined for the default, which depends on `ttl`. */
+  readonly grace: number | undefined;
   readonly owner: string;
   readonly namespace: string;
 }
 
 /** @throws {InvalidArgumentError} */
 export function checkedSession(options: SessionOptions, defaults: CheckedSession): CheckedSession {
-  const { ttl = defaults.ttl, owner = defaults.owner, namespace = defaults.namespace } = options;
+  const {
+    ttl = defaults.ttl,
+    grace = defaults.grace,
+    owner = defaults.owner,
+    namespace = defaults.namespace,
+  } = options;
   if (!Number.isSafeInteger(ttl) || ttl < MIN_TTL_MS || ttl > MAX_TTL_MS)
     throw new InvalidArgumentError(`ttl must be an integer from ${MIN_TTL_MS} to ${MAX_TTL_MS} ms, not ${ttl}`);
-  return { ttl, owner, namespace };
+  if (grace !== undefined && (!Number.isSafeInteger(grace) || grace < 0 || grace > MAX_TTL_MS / 2))
+    throw new InvalidArgumentError(`grace must be an integer from 0 to ${MAX_TTL_MS / 2} ms, not ${grace}`);
+  return { ttl, grace, owner, namespace };
 }
 
-export const DEFAULT_SESSION: CheckedSession = { ttl: 10_000, owner: '', namespace: DEFAULT_NAMESPACE };
+export const DEFAULT_SESSION: CheckedSession = {
+  ttl: 10_000,
+  grace: undefined,
+  owner: '',
+  namespace: DEFAULT_NAMESPACE,
+};
 
 /** @throws {InvalidArgumentError} */
 export function checkWait({ wait, atLeastFor }: Pick<AcquireOptions, 'wait' | 'atLeastFor'>): void {

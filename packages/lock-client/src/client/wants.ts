@@ -3,8 +3,8 @@ import { proto } from '../codec/generated.js';
 /** The type of access requested, and how it combines with the session's other requests for the same object. */
 export interface Want {
   readonly message: proto.Want.$Properties;
-  /** The mode of the local gate. `free` needs no gate, because the cluster treats each request separately. */
-  readonly within: 'alone' | 'shared' | 'free';
+  /** The mode of the local gate. `free` never needs one, and a `party` always does. */
+  readonly within: 'alone' | 'shared' | 'free' | 'party';
 }
 
 export const MUTEX: Want = { message: { mutex: {} }, within: 'alone' };
@@ -20,5 +20,5 @@ export function electionWant(value: Uint8Array): Want {
 }
 
 export function barrierWant(parties: number): Want {
-  return { message: { barrier: { parties } }, within: 'alone' };
+  return { message: { barrier: { parties } }, within: 'party' };
 }

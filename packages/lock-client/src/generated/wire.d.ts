@@ -107,6 +107,9 @@ export namespace lol {
                 /** The session's minimum lifetime in milliseconds, counted from when the request was sent. */
                 ttl: number;
 
+                /** Whether the cluster has Submit and Poll, which need cluster version 11. */
+                separateRequests: boolean;
+
                 /**
                  * Encodes the specified OpenSessionResponse message. Does not implicitly {@link lol.lock.v1.OpenSessionResponse.verify|verify} messages.
                  * @param message OpenSessionResponse message or plain object to encode
@@ -133,6 +136,9 @@ export namespace lol {
 
                     /** The session's minimum lifetime in milliseconds, counted from when the request was sent. */
                     ttl?: (number|null);
+
+                    /** Whether the cluster has Submit and Poll, which need cluster version 11. */
+                    separateRequests?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -221,6 +227,9 @@ export namespace lol {
                 /** One for each session of the request, in its order. */
                 sessions: lol.lock.v1.KeptSession.$Properties[];
 
+                /** As in OpenSessionResponse. */
+                separateRequests: boolean;
+
                 /**
                  * Encodes the specified KeepAliveResponse message. Does not implicitly {@link lol.lock.v1.KeepAliveResponse.verify|verify} messages.
                  * @param message KeepAliveResponse message or plain object to encode
@@ -247,6 +256,9 @@ export namespace lol {
 
                     /** One for each session of the request, in its order. */
                     sessions?: (lol.lock.v1.KeptSession.$Properties[]|null);
+
+                    /** As in OpenSessionResponse. */
+                    separateRequests?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -679,7 +691,7 @@ export namespace lol {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** Semaphore permits. */
+                /** From cluster version 11, a request with another number than the holders waits until they have gone. */
                 permits: number;
 
                 /** 1 to `permits`. */
@@ -709,7 +721,7 @@ export namespace lol {
                 /** Properties of a Semaphore. */
                 interface $Properties {
 
-                    /** Semaphore permits */
+                    /** From cluster version 11, a request with another number than the holders waits until they have gone. */
                     permits?: (number|null);
 
                     /** 1 to `permits`. */
@@ -1205,6 +1217,586 @@ export namespace lol {
 
                 /** Shape of a ReleaseResponse. */
                 type $Shape = lol.lock.v1.ReleaseResponse.$Properties;
+            }
+
+            /**
+             * Properties of a SubmitRequest.
+             * @deprecated Use lol.lock.v1.SubmitRequest.$Properties instead.
+             */
+            interface ISubmitRequest extends lol.lock.v1.SubmitRequest.$Properties {
+            }
+
+            /** Represents a SubmitRequest. */
+            class SubmitRequest {
+
+                /**
+                 * Constructs a new SubmitRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.lock.v1.SubmitRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SubmitRequest session. */
+                session: Uint8Array;
+
+                /**
+                 * As in AcquireRequest. It may pass a request that is queued or holds. That can still be repeated, and has the
+                 * ending `forgotten` once it is over.
+                 */
+                floor: number;
+
+                /** 1 to 1,024 of them. */
+                operations: lol.lock.v1.Operation.$Properties[];
+
+                /**
+                 * Encodes the specified SubmitRequest message. Does not implicitly {@link lol.lock.v1.SubmitRequest.verify|verify} messages.
+                 * @param message SubmitRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.lock.v1.SubmitRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SubmitRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.lock.v1.SubmitRequest & lol.lock.v1.SubmitRequest.$Shape} SubmitRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.lock.v1.SubmitRequest & lol.lock.v1.SubmitRequest.$Shape;
+            }
+
+            namespace SubmitRequest {
+
+                /** Properties of a SubmitRequest. */
+                interface $Properties {
+
+                    /** SubmitRequest session */
+                    session?: (Uint8Array|null);
+
+                    /**
+                     * As in AcquireRequest. It may pass a request that is queued or holds. That can still be repeated, and has the
+                     * ending `forgotten` once it is over.
+                     */
+                    floor?: (number|null);
+
+                    /** 1 to 1,024 of them. */
+                    operations?: (lol.lock.v1.Operation.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SubmitRequest. */
+                type $Shape = {
+                  session?: Uint8Array|null;
+                  floor?: number|null;
+                  operations?: lol.lock.v1.Operation.$Shape[]|null;
+                  $unknowns?: Uint8Array[];
+                };
+            }
+
+            /**
+             * Properties of an Operation.
+             * @deprecated Use lol.lock.v1.Operation.$Properties instead.
+             */
+            interface IOperation extends lol.lock.v1.Operation.$Properties {
+            }
+
+            /** Represents an Operation. */
+            class Operation {
+
+                /**
+                 * Constructs a new Operation.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.lock.v1.Operation.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Operation request. */
+                request: number;
+
+                /** Absent: releases or withdraws the request. */
+                want?: (lol.lock.v1.Want.$Properties|null);
+
+                /** Operation name. */
+                name: string;
+
+                /** Whether the request is queued if it cannot be granted at once. */
+                queue: boolean;
+
+                /**
+                 * Encodes the specified Operation message. Does not implicitly {@link lol.lock.v1.Operation.verify|verify} messages.
+                 * @param message Operation message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.lock.v1.Operation.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an Operation message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.lock.v1.Operation & lol.lock.v1.Operation.$Shape} Operation
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.lock.v1.Operation & lol.lock.v1.Operation.$Shape;
+            }
+
+            namespace Operation {
+
+                /** Properties of an Operation. */
+                interface $Properties {
+
+                    /** Operation request */
+                    request?: (number|null);
+
+                    /** Absent: releases or withdraws the request. */
+                    want?: (lol.lock.v1.Want.$Properties|null);
+
+                    /** Operation name */
+                    name?: (string|null);
+
+                    /** Whether the request is queued if it cannot be granted at once. */
+                    queue?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an Operation. */
+                type $Shape = {
+                  request?: number|null;
+                  want?: lol.lock.v1.Want.$Shape|null;
+                  name?: string|null;
+                  queue?: boolean|null;
+                  $unknowns?: Uint8Array[];
+                };
+            }
+
+            /**
+             * Properties of a SubmitResponse.
+             * @deprecated Use lol.lock.v1.SubmitResponse.$Properties instead.
+             */
+            interface ISubmitResponse extends lol.lock.v1.SubmitResponse.$Properties {
+            }
+
+            /** Represents a SubmitResponse. */
+            class SubmitResponse {
+
+                /**
+                 * Constructs a new SubmitResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.lock.v1.SubmitResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** One for each operation, in their order. */
+                results: lol.lock.v1.OperationResult.$Properties[];
+
+                /**
+                 * Encodes the specified SubmitResponse message. Does not implicitly {@link lol.lock.v1.SubmitResponse.verify|verify} messages.
+                 * @param message SubmitResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.lock.v1.SubmitResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SubmitResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.lock.v1.SubmitResponse & lol.lock.v1.SubmitResponse.$Shape} SubmitResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.lock.v1.SubmitResponse & lol.lock.v1.SubmitResponse.$Shape;
+            }
+
+            namespace SubmitResponse {
+
+                /** Properties of a SubmitResponse. */
+                interface $Properties {
+
+                    /** One for each operation, in their order. */
+                    results?: (lol.lock.v1.OperationResult.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SubmitResponse. */
+                type $Shape = {
+                  results?: lol.lock.v1.OperationResult.$Shape[]|null;
+                  $unknowns?: Uint8Array[];
+                };
+            }
+
+            /**
+             * Properties of an OperationResult.
+             * @deprecated Use lol.lock.v1.OperationResult.$Properties instead.
+             */
+            interface IOperationResult extends lol.lock.v1.OperationResult.$Properties {
+            }
+
+            /** Represents an OperationResult. */
+            class OperationResult {
+
+                /**
+                 * Constructs a new OperationResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.lock.v1.OperationResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** OperationResult token. */
+                token?: (number|null);
+
+                /** OperationResult position. */
+                position?: (number|null);
+
+                /** OperationResult busy. */
+                busy?: (boolean|null);
+
+                /** OperationResult refusal. */
+                refusal?: (lol.lock.v1.Refusal.$Properties|null);
+
+                /** A release that has succeeded has none. */
+                result?: ("token"|"position"|"busy"|"refusal");
+
+                /**
+                 * Encodes the specified OperationResult message. Does not implicitly {@link lol.lock.v1.OperationResult.verify|verify} messages.
+                 * @param message OperationResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.lock.v1.OperationResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an OperationResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.lock.v1.OperationResult & lol.lock.v1.OperationResult.$Shape} OperationResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.lock.v1.OperationResult & lol.lock.v1.OperationResult.$Shape;
+            }
+
+            namespace OperationResult {
+
+                /** Properties of an OperationResult. */
+                interface $Properties {
+
+                    /** OperationResult token */
+                    token?: (number|null);
+
+                    /** OperationResult position */
+                    position?: (number|null);
+
+                    /** OperationResult busy */
+                    busy?: (boolean|null);
+
+                    /** OperationResult refusal */
+                    refusal?: (lol.lock.v1.Refusal.$Properties|null);
+
+                    /** A release that has succeeded has none. */
+                    result?: ("token"|"position"|"busy"|"refusal");
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Narrowed shape of an OperationResult. */
+                type $Shape = {
+                  token?: number|null;
+                  position?: number|null;
+                  busy?: boolean|null;
+                  refusal?: lol.lock.v1.Refusal.$Shape|null;
+                  $unknowns?: Uint8Array[];
+                } & (
+                  ({ result?: undefined; token?: null; position?: null; busy?: null; refusal?: null }|{ result?: "token"; token: number; position?: null; busy?: null; refusal?: null }|{ result?: "position"; token?: null; position: number; busy?: null; refusal?: null }|{ result?: "busy"; token?: null; position?: null; busy: boolean; refusal?: null }|{ result?: "refusal"; token?: null; position?: null; busy?: null; refusal: lol.lock.v1.Refusal.$Shape })
+                );
+            }
+
+            /**
+             * Properties of a Refusal.
+             * @deprecated Use lol.lock.v1.Refusal.$Properties instead.
+             */
+            interface IRefusal extends lol.lock.v1.Refusal.$Properties {
+            }
+
+            /** Represents a Refusal. */
+            class Refusal {
+
+                /**
+                 * Constructs a new Refusal.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.lock.v1.Refusal.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** The code of an error of the lock service, or INVALID_ARGUMENT. */
+                code: string;
+
+                /** Refusal message. */
+                message: string;
+
+                /** An encoded ErrorDetails. */
+                details: Uint8Array;
+
+                /** Whether an earlier attempt had, or may have had, an effect. */
+                unknownOutcome: boolean;
+
+                /**
+                 * Encodes the specified Refusal message. Does not implicitly {@link lol.lock.v1.Refusal.verify|verify} messages.
+                 * @param message Refusal message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.lock.v1.Refusal.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Refusal message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.lock.v1.Refusal & lol.lock.v1.Refusal.$Shape} Refusal
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.lock.v1.Refusal & lol.lock.v1.Refusal.$Shape;
+            }
+
+            namespace Refusal {
+
+                /** Properties of a Refusal. */
+                interface $Properties {
+
+                    /** The code of an error of the lock service, or INVALID_ARGUMENT. */
+                    code?: (string|null);
+
+                    /** Refusal message */
+                    message?: (string|null);
+
+                    /** An encoded ErrorDetails. */
+                    details?: (Uint8Array|null);
+
+                    /** Whether an earlier attempt had, or may have had, an effect. */
+                    unknownOutcome?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Refusal. */
+                type $Shape = lol.lock.v1.Refusal.$Properties;
+            }
+
+            /**
+             * Properties of a PollRequest.
+             * @deprecated Use lol.lock.v1.PollRequest.$Properties instead.
+             */
+            interface IPollRequest extends lol.lock.v1.PollRequest.$Properties {
+            }
+
+            /** Represents a PollRequest. */
+            class PollRequest {
+
+                /**
+                 * Constructs a new PollRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.lock.v1.PollRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PollRequest session. */
+                session: Uint8Array;
+
+                /** The `index` of the previous response; 0: there was none. */
+                after: number;
+
+                /**
+                 * Encodes the specified PollRequest message. Does not implicitly {@link lol.lock.v1.PollRequest.verify|verify} messages.
+                 * @param message PollRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.lock.v1.PollRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PollRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.lock.v1.PollRequest & lol.lock.v1.PollRequest.$Shape} PollRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.lock.v1.PollRequest & lol.lock.v1.PollRequest.$Shape;
+            }
+
+            namespace PollRequest {
+
+                /** Properties of a PollRequest. */
+                interface $Properties {
+
+                    /** PollRequest session */
+                    session?: (Uint8Array|null);
+
+                    /** The `index` of the previous response; 0: there was none. */
+                    after?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PollRequest. */
+                type $Shape = lol.lock.v1.PollRequest.$Properties;
+            }
+
+            /**
+             * Properties of a PollResponse.
+             * @deprecated Use lol.lock.v1.PollResponse.$Properties instead.
+             */
+            interface IPollResponse extends lol.lock.v1.PollResponse.$Properties {
+            }
+
+            /** Represents a PollResponse. */
+            class PollResponse {
+
+                /**
+                 * Constructs a new PollResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.lock.v1.PollResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PollResponse index. */
+                index: number;
+
+                /** Changes up to `index` may be missing, as after a change of leader. Repeat the open requests to learn their states. */
+                skipped: boolean;
+
+                /** PollResponse changes. */
+                changes: lol.lock.v1.RequestChange.$Properties[];
+
+                /**
+                 * Encodes the specified PollResponse message. Does not implicitly {@link lol.lock.v1.PollResponse.verify|verify} messages.
+                 * @param message PollResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.lock.v1.PollResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PollResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.lock.v1.PollResponse & lol.lock.v1.PollResponse.$Shape} PollResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.lock.v1.PollResponse & lol.lock.v1.PollResponse.$Shape;
+            }
+
+            namespace PollResponse {
+
+                /** Properties of a PollResponse. */
+                interface $Properties {
+
+                    /** PollResponse index */
+                    index?: (number|null);
+
+                    /** Changes up to `index` may be missing, as after a change of leader. Repeat the open requests to learn their states. */
+                    skipped?: (boolean|null);
+
+                    /** PollResponse changes */
+                    changes?: (lol.lock.v1.RequestChange.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PollResponse. */
+                type $Shape = lol.lock.v1.PollResponse.$Properties;
+            }
+
+            /**
+             * Properties of a RequestChange.
+             * @deprecated Use lol.lock.v1.RequestChange.$Properties instead.
+             */
+            interface IRequestChange extends lol.lock.v1.RequestChange.$Properties {
+            }
+
+            /** Represents a RequestChange. */
+            class RequestChange {
+
+                /**
+                 * Constructs a new RequestChange.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: lol.lock.v1.RequestChange.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** RequestChange request. */
+                request: number;
+
+                /** The token of a grant. 0: the hold is broken. */
+                token: number;
+
+                /**
+                 * Encodes the specified RequestChange message. Does not implicitly {@link lol.lock.v1.RequestChange.verify|verify} messages.
+                 * @param message RequestChange message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: lol.lock.v1.RequestChange.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a RequestChange message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {lol.lock.v1.RequestChange & lol.lock.v1.RequestChange.$Shape} RequestChange
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.lock.v1.RequestChange & lol.lock.v1.RequestChange.$Shape;
+            }
+
+            namespace RequestChange {
+
+                /** Properties of a RequestChange. */
+                interface $Properties {
+
+                    /** RequestChange request */
+                    request?: (number|null);
+
+                    /** The token of a grant. 0: the hold is broken. */
+                    token?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a RequestChange. */
+                type $Shape = lol.lock.v1.RequestChange.$Properties;
             }
 
             /**

@@ -4,6 +4,8 @@ export const MIN_TTL_MS = 100;
 export const MAX_TTL_MS = 7 * 24 * 3_600_000;
 /** @limit Sessions in one `KeepAlive` request. */
 export const MAX_KEPT_SESSIONS = 1_024;
+/** @limit Operations in one `Submit` request. */
+export const MAX_OPERATIONS = 1_024;
 /** @limit Entries of a list in one response. */
 export const MAX_LIST = 1_000;
 export const DEFAULT_LIST = 100;

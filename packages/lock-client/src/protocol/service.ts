@@ -16,6 +16,8 @@ export const LOCK_METHODS = {
   Release: write,
   Leave: write,
   Proclaim: write,
+  Submit: write,
+  Poll: write,
   Check: read,
   Describe: read,
   ListObjects: read,

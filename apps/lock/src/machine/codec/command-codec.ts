@@ -33,6 +33,8 @@ const command = union<Command, 'type'>(
         cleared: list(session, MAX_CHECKPOINT_BATCH),
       },
     ],
+    acquireSeparately: [13, { session, request, floor, name: text, want, wait: flag }],
+    upgrade: [14, {}],
   },
   unknownVariant('the command'),
 );

@@ -31,6 +31,7 @@ export const result = union<Result, 'type'>(
     broken: [18, { holds: number() }],
     quotasSet: [19, {}],
     checkpointed: [20, {}],
+    upgraded: [21, {}],
   },
   unknownVariant('the result'),
 );

@@ -53,7 +53,7 @@ const NO_LIMIT = Number.MAX_SAFE_INTEGER;
 
 /** An `acquire` or `leave` request must not be below the floor. A request being released or cancelled may be. */
 function validateFloor(command: Extract<Command, { readonly floor: number }>): string | undefined {
-  const max = command.type === 'acquire' || command.type === 'leave' ? command.request : NO_LIMIT;
+  const max = 'want' in command || command.type === 'leave' ? command.request : NO_LIMIT;
   return validateInteger('floor', command.floor, 0, max);
 }
 
@@ -112,6 +112,7 @@ export function findFault(command: Command): string | undefined {
     case 'checkpointSessions':
       return validateCheckpoints(command);
     case 'acquire':
+    case 'acquireSeparately':
       return validateWant(command.want);
     case 'proclaim':
       return validateValue(command.value);
@@ -128,6 +129,7 @@ export function findFault(command: Command): string | undefined {
     case 'leave':
     case 'cancel':
     case 'break':
+    case 'upgrade':
       return undefined;
   }
 }

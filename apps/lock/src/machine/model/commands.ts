@@ -4,8 +4,8 @@ import type { Quotas } from './quotas.js';
 export type RwMode = 'read' | 'write';
 
 /**
- * The type of access requested. The first request fixes an object's kind, and the size of a semaphore or barrier, for
- * as long as the object has holders or waiters.
+ * The type of access requested. The first request fixes an object's kind, and the size of a barrier, for as long as the
+ * object has holders or waiters. Before `Upgrade`, it also fixes the size of a semaphore.
  */
 export type Want =
   | { readonly kind: 'mutex' }
@@ -82,6 +82,19 @@ export interface Acquire extends Request {
   readonly wait: boolean;
 }
 
+/** Like `Acquire`, but the request never shares the hold or the queue position of another one in its session. */
+export interface AcquireSeparately extends Omit<Acquire, 'type'> {
+  readonly type: 'acquireSeparately';
+}
+
+/** Puts the rules of cluster version 11 in force: see `Store.isUpgraded`. Idempotent. */
+export interface Upgrade {
+  readonly type: 'upgrade';
+}
+
+/** The cluster version that `Upgrade` and `AcquireSeparately` need. */
+export const UPGRADE_VERSION = 11;
+
 /** Releases one request's share of its hold. A request that is still waiting is withdrawn. */
 export interface Release extends Request {
   readonly type: 'release';
@@ -137,6 +150,8 @@ export type Command =
   | ExpireSessions
   | CheckpointSessions
   | Acquire
+  | AcquireSeparately
+  | Upgrade
   | Release
   | ReleaseToken
   | Leave

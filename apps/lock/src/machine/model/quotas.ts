@@ -24,11 +24,14 @@ export const DEFAULT_QUOTAS: Quotas = {
   objects: 100_000,
   waiters: 100_000,
   requests: 400_000,
-  sessionRequests: 1_024,
+  sessionRequests: 65_536,
   nameBytes: 256,
   valueBytes: 1_024,
   ownerBytes: 256,
 };
+
+/** The defaults before `Upgrade`. Old logs must replay with them. */
+export const FORMER_QUOTAS: Quotas = { ...DEFAULT_QUOTAS, sessionRequests: 1_024 };
 
 /** The upper bound of each quota. */
 export const MAX_QUOTAS: Quotas = {

@@ -118,11 +118,16 @@ export interface CheckpointResult {
   readonly type: 'checkpointed';
 }
 
+export interface UpgradeResult {
+  readonly type: 'upgraded';
+}
+
 export type Result =
   | OpenResult
   | CloseResult
   | ExpireResult
   | CheckpointResult
+  | UpgradeResult
   | AcquireResult
   | ReleaseResult
   | LeaveResult
@@ -138,6 +143,8 @@ export interface ResultOf {
   readonly expireSessions: ExpireResult;
   readonly checkpointSessions: CheckpointResult;
   readonly acquire: AcquireResult;
+  readonly acquireSeparately: AcquireResult;
+  readonly upgrade: UpgradeResult;
   readonly release: ReleaseResult;
   readonly releaseToken: ReleaseResult;
   readonly leave: LeaveResult;

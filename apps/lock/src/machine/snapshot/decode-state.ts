@@ -7,6 +7,7 @@ import {
   VERSION_WITHOUT_CHECKPOINTS,
   VERSION_WITHOUT_RECOVERY,
   VERSION_WITHOUT_TOKENS,
+  VERSION_WITHOUT_UPGRADE,
 } from './format.js';
 import { StateBuilder } from './state-builder.js';
 
@@ -25,6 +26,7 @@ export async function decodeState(
     if (version > VERSION_WITHOUT_CHECKPOINTS) builder.expectCheckpoints();
     if (version > VERSION_WITHOUT_RECOVERY) builder.markRecovered();
     if (version > VERSION_WITHOUT_TOKENS) builder.expectTokens();
+    if (version > VERSION_WITHOUT_UPGRADE) builder.markUpgraded();
   }, MAX_ITEM_BYTES);
   for await (const chunk of source) {
     for (const item of items.add(chunk)) {

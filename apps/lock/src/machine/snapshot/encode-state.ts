@@ -7,6 +7,7 @@ import {
   checkpointItem,
   claimItem,
   clockItem,
+  flagsItem,
   head,
   namespaceItem,
   objectItem,
@@ -17,6 +18,7 @@ import {
   VERSION_WITHOUT_CHECKPOINTS,
   VERSION_WITHOUT_RECOVERY,
   VERSION_WITHOUT_TOKENS,
+  VERSION_WITHOUT_UPGRADE,
 } from './format.js';
 
 /**
@@ -28,8 +30,9 @@ export function encodeState(store: Store): Generator<Uint8Array, void, undefined
 }
 
 /** The lowest version that can hold the state. */
-function versionOf({ trees, isRecovered, tokens }: Store): number {
-  if (tokens !== undefined) return STATE_VERSION;
+function versionOf({ trees, isRecovered, tokens, isUpgraded }: Store): number {
+  if (isUpgraded) return STATE_VERSION;
+  if (tokens !== undefined) return VERSION_WITHOUT_UPGRADE;
   if (isRecovered) return VERSION_WITHOUT_TOKENS;
   return trees.checkpoints.size === 0 ? VERSION_WITHOUT_CHECKPOINTS : VERSION_WITHOUT_RECOVERY;
 }
@@ -40,7 +43,7 @@ function item<T>(shape: Shape<T>, value: T): Uint8Array {
   return writer.finish();
 }
 
-function* itemsOf({ trees, clock, isRecovered, tokens }: Store): Generator<Uint8Array, void, undefined> {
+function* itemsOf({ trees, clock, isRecovered, tokens, isUpgraded }: Store): Generator<Uint8Array, void, undefined> {
   const { namespaces, sessions, objects, stakes, claims, checkpoints } = trees;
   yield item(head, {
     namespaces: namespaces.size,
@@ -49,8 +52,10 @@ function* itemsOf({ trees, clock, isRecovered, tokens }: Store): Generator<Uint8
     stakes: stakes.size,
     claims: claims.size,
   });
-  if (checkpoints.size > 0 || isRecovered) yield item(clockItem, { clock, checkpoints: checkpoints.size });
-  if (tokens !== undefined) yield item(tokensItem, tokens);
+  if (checkpoints.size > 0 || isRecovered || isUpgraded)
+    yield item(clockItem, { clock, checkpoints: checkpoints.size });
+  if (isUpgraded) yield item(flagsItem, { isRecovered, tokens });
+  else if (tokens !== undefined) yield item(tokensItem, tokens);
   for (const namespace of namespaces.values()) yield item(namespaceItem, namespace);
   for (const session of sessions.values()) yield item(sessionItem, session);
   for (const object of objects.values()) yield item(objectItem, object);

@@ -2,7 +2,7 @@ import type { TokenSkip } from '@lolraft/raft-core/internal';
 import { PIECE_BYTES } from '@lolraft/app/parts/internal';
 import { unknownVariant } from '../codec/envelope.js';
 import { result } from '../codec/result-codec.js';
-import { hex128, list, number, optional, struct, text, union } from '../codec/shape.js';
+import { flag, hex128, list, number, optional, struct, text, union } from '../codec/shape.js';
 import { kind, quotas, request, want } from '../codec/shapes.js';
 import type { SessionId } from '../model/ids.js';
 import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
@@ -16,6 +16,7 @@ import type { Claim } from '../state/records.js';
  * | head, 1 | the number of items of each other kind |
  * | clock, 1, since version 2 | the lease clock, and the number of checkpoints |
  * | tokens, 1, since version 4 | the skip of tokens, and the last token |
+ * | flags, 1, since version 5, in place of tokens | whether the state is recovered, and its tokens if it has any |
  * | namespace, by name | name, custom quotas |
  * | session, by id | number, id, namespace, owner, ttlMs, epoch, floor |
  * | object, by namespace and name | number, namespace, name, kind, size |
@@ -27,7 +28,8 @@ import type { Claim } from '../state/records.js';
  * All other state (counts, queues) is derived from these items. The encoding depends only on the state: members that
  * have the same state write the same bytes, regardless of their history.
  */
-export const STATE_VERSION = 4;
+export const STATE_VERSION = 5;
+export const VERSION_WITHOUT_UPGRADE = 4;
 /**
  * A state that only builds before cluster version 11 have recovered. It allows a clock item without checkpoints.
  * Builds before cluster version 7 must refuse that state, because they would grant lower tokens.
@@ -59,6 +61,8 @@ export const head = struct<Head>({
 export const clockItem = struct({ clock: number(), checkpoints: number() });
 
 export const tokensItem = struct<TokenSkip>({ skip: number(), last: number() });
+
+export const flagsItem = struct({ isRecovered: flag, tokens: optional(tokensItem) });
 
 export const checkpointItem = struct({ id: hex128<SessionId>(), deadline: number() });
 

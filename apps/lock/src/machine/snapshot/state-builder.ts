@@ -10,6 +10,7 @@ import {
   checkpointItem,
   claimItem,
   clockItem,
+  flagsItem,
   type Head,
   head,
   namespaceItem,
@@ -36,7 +37,7 @@ export class StateBuilder {
   readonly #sessions = new Map<number, Session>();
   readonly #objects = new Map<number, { key: string; object: LockObject }>();
   #ended = false;
-  #hasTokens = false;
+  #expectsTokens = false;
 
   /** Called before the first item if the state has a version with checkpoints. */
   expectCheckpoints(): void {
@@ -44,11 +45,15 @@ export class StateBuilder {
   }
 
   expectTokens(): void {
-    this.#hasTokens = true;
+    this.#expectsTokens = true;
   }
 
   markRecovered(): void {
     this.#store.isRecovered = true;
+  }
+
+  markUpgraded(): void {
+    this.#store.isUpgraded = true;
   }
 
   /** @param checksum The checksum of all bytes before the item. */
@@ -57,7 +62,7 @@ export class StateBuilder {
     const expected = this.#head;
     if (expected === undefined) this.#head = head.read(reader);
     else if (this.#checkpoints === undefined) this.#addClock(reader);
-    else if (this.#hasTokens && this.#store.tokens === undefined) this.#store.tokens = tokensItem.read(reader);
+    else if (this.#expectsTokens) this.#addTokens(reader);
     else if (this.#read.namespaces < expected.namespaces) this.#addNamespace(reader);
     else if (this.#read.sessions < expected.sessions) this.#addSession(reader);
     else if (this.#read.objects < expected.objects) this.#addObject(reader);
@@ -116,10 +121,11 @@ export class StateBuilder {
     check(session !== undefined && found !== undefined, 'a stake has no session or no object');
     const { key, object } = found;
     const { no, want, token, requests, leaves } = item;
+    const awaitsResize = this.#store.isUpgraded && want.kind === 'semaphore' && token === 0;
     check(
       session.namespace === object.namespace &&
         want.kind === object.kind &&
-        (want.kind === 'rwlock' || sizeOfObject(want) === object.size) &&
+        (awaitsResize || sizeOfObject(want) === object.size) &&
         no >= objectNo &&
         no > sessionNo &&
         (token === 0 || token >= no) &&
@@ -152,6 +158,13 @@ export class StateBuilder {
     check(checkpoints > 0 || (this.#store.isRecovered && clock === 0), 'it has a clock without checkpoints');
     this.#store.clock = clock;
     this.#checkpoints = checkpoints;
+  }
+
+  #addTokens(reader: ByteReader): void {
+    const store = this.#store;
+    if (store.isUpgraded) ({ isRecovered: store.isRecovered, tokens: store.tokens } = flagsItem.read(reader));
+    else store.tokens = tokensItem.read(reader);
+    this.#expectsTokens = false;
   }
 
   #addCheckpoint(reader: ByteReader): void {

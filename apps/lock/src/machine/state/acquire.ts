@@ -1,14 +1,16 @@
-import type { Acquire, Want } from '../model/commands.js';
+import type { Acquire, AcquireSeparately, Want } from '../model/commands.js';
 import { sizeOf } from '../model/check.js';
 import type { RequestId, Token } from '../model/ids.js';
 import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
 import type { AcquireResult, Granted, Queued, Refusal } from '../model/results.js';
 import { isFree, newStake, settleObject } from './grants.js';
 import { type Claim, type LockObject, type Session, sizeOfObject, type Stake } from './records.js';
-import { exceeded, quotasOf, Step } from './step.js';
+import { exceeded, Step } from './step.js';
 import type { Store } from './store.js';
 
-export function acquire(step: Step, command: Acquire): AcquireResult {
+export type AnyAcquire = Acquire | AcquireSeparately;
+
+export function acquire(step: Step, command: AnyAcquire): AcquireResult {
   const session = step.touchSession(command.session, command.floor);
   if (session === undefined) return { type: 'sessionGone' };
   const claim = step.store.claim(session, command.request);
@@ -22,7 +24,7 @@ export function acquire(step: Step, command: Acquire): AcquireResult {
 }
 
 /** The result that `acquire` would return for a retry, or undefined if the request is unknown. Read-only. */
-export function decided(store: Store, command: Acquire): AcquireResult | undefined {
+export function decided(store: Store, command: AnyAcquire): AcquireResult | undefined {
   const session = store.session(command.session);
   const claim = session === undefined ? undefined : store.claim(session, command.request);
   if (session === undefined || claim === undefined) return undefined;
@@ -30,7 +32,7 @@ export function decided(store: Store, command: Acquire): AcquireResult | undefin
 }
 
 /** The current outcome of a retried request. */
-function retryResult(step: Step, session: Session, command: Acquire, claim: Claim): AcquireResult {
+function retryResult(step: Step, session: Session, command: AnyAcquire, claim: Claim): AcquireResult {
   // A stored result of another command type means that the request id was reused.
   if (claim.type === 'settled') return isAcquireResult(claim.result) ? claim.result : { type: 'reused' };
   const stake = step.stakeOf(claim);
@@ -69,15 +71,17 @@ export function stateOf(step: Step, stake: Stake): Granted | Queued {
   return { type: 'queued', position: step.store.position(stake) };
 }
 
-function decide(step: Step, session: Session, { name, want, request, wait }: Acquire): Granted | Queued | Refusal {
+function decide(step: Step, session: Session, command: AnyAcquire): Granted | Queued | Refusal {
+  const { name, want, request, wait } = command;
   const { key, object } = step.objectOf(session, name);
-  const quotas = quotasOf(step.store.namespace(session.namespace));
+  const quotas = step.store.quotasOf(step.store.namespace(session.namespace));
   if (want.kind === 'election' && want.value.length > quotas.valueBytes)
     return exceeded('valueBytes', quotas.valueBytes);
   if (object === undefined) return createAndAcquire(step, session, key, { name, want, request, wait });
   if (object.kind !== want.kind) return { type: 'kindMismatch', kind: object.kind };
-  if (object.size !== sizeOfObject(want)) return { type: 'sizeMismatch', size: object.size };
-  const stake = existingStake(step, session, object);
+  const mayResize = step.store.isUpgraded && want.kind === 'semaphore';
+  if (object.size !== sizeOfObject(want) && !mayResize) return { type: 'sizeMismatch', size: object.size };
+  const stake = command.type === 'acquire' ? existingStake(step, session, object) : undefined;
   return stake === undefined
     ? enter(step, session, key, object, { want, request, wait })
     : join(step, stake, { want, request, wait });
@@ -101,7 +105,7 @@ function createAndAcquire(
   const { store, index } = step;
   const { want, wait } = args;
   const namespace = store.namespace(session.namespace);
-  const { nameBytes, objects, waiters } = quotasOf(namespace);
+  const { nameBytes, objects, waiters } = store.quotasOf(namespace);
   if (sizeOf(name) > nameBytes) return exceeded('nameBytes', nameBytes);
   if (namespace.objects >= objects) return exceeded('objects', objects);
   const object: LockObject = {
@@ -133,7 +137,7 @@ function enter(
   if (!isFree(object, want)) {
     if (!wait) return { type: 'busy' };
     const namespace = store.namespace(session.namespace);
-    const { waiters } = quotasOf(namespace);
+    const { waiters } = store.quotasOf(namespace);
     if (namespace.waiters >= waiters) return exceeded('waiters', waiters);
   }
   const { id, no: sessionNo } = session;

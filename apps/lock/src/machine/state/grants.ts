@@ -14,7 +14,7 @@ function fits({ holds, used, size }: LockObject, want: Want): boolean {
     case 'rwlock':
       return want.mode === 'write' ? holds === 0 : used === 0;
     case 'semaphore':
-      return used + want.weight <= size;
+      return holds === 0 || (want.permits === size && used + want.weight <= size);
     // The parties of a barrier are only granted together.
     case 'barrier':
       return false;

@@ -42,7 +42,11 @@ function perform(step: Step, command: Command): Result {
     case 'checkpointSessions':
       return checkpointSessions(step, command);
     case 'acquire':
+    case 'acquireSeparately':
       return acquire(step, command);
+    case 'upgrade':
+      step.store.isUpgraded = true;
+      return { type: 'upgraded' };
     case 'release':
       return release(step, command);
     case 'releaseToken':

@@ -5,7 +5,7 @@ import type { AcquireResult, LeaveResult } from '../model/results.js';
 import { LAST, objectKey } from './keys.js';
 import type { LockObject, Session, Stake } from './records.js';
 import { requestState } from './release.js';
-import { quotasOf, Step } from './step.js';
+import { Step } from './step.js';
 import type { Store } from './store.js';
 
 /** Runs a query. Read-only. */
@@ -39,7 +39,7 @@ export function runQuery(store: Store, query: Query): QueryResponse {
       const namespace = store.namespace(query.namespace);
       const { sessions, objects, waiters, requests } = namespace;
       const isOwn = namespace.quotas !== undefined;
-      return { type: 'namespace', quotas: quotasOf(namespace), isOwn, sessions, objects, waiters, requests };
+      return { type: 'namespace', quotas: store.quotasOf(namespace), isOwn, sessions, objects, waiters, requests };
     }
   }
 }

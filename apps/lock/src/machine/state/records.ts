@@ -38,7 +38,7 @@ export interface LockObject {
   readonly namespace: string;
   readonly name: string;
   readonly kind: Kind;
-  /** Permits of a semaphore, parties of a barrier; else 1. */
+  /** Permits of a semaphore as its holders have named them, parties of a barrier; else 1. */
   readonly size: number;
   readonly holds: number;
   /** Sum of the holders' weights; see `weightOf`. */
@@ -50,8 +50,8 @@ export interface LockObject {
 
 /**
  * A holder or waiter of an object. A session has at most one stake per object, shared by its requests. There are two
- * exceptions: each semaphore request has its own stake, and a session that is leaving a barrier may have a second one
- * for the next round.
+ * exceptions: each semaphore request and each separate request has its own stake, and a session that is leaving a
+ * barrier may have a second one for the next round.
  */
 export interface Stake {
   /** The log position at which the stake was created. Identifies it and determines its queue order. */

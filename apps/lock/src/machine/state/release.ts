@@ -14,7 +14,7 @@ import { endHold, settleObject, emitLeader, withdraw } from './grants.js';
 import { objectKey } from './keys.js';
 import { pendingLeave } from './leave.js';
 import type { Session, Stake } from './records.js';
-import { exceeded, quotasOf, type Step } from './step.js';
+import { exceeded, type Step } from './step.js';
 
 export function release(step: Step, { session: id, request, floor }: Release): ReleaseResult {
   const session = step.touchSession(id, floor);
@@ -97,7 +97,7 @@ export function proclaim(step: Step, { session: id, name, token, value }: Procla
   if (session === undefined) return { type: 'sessionGone' };
   const [hold] = heldBy(step, session, name, token);
   if (hold?.want.kind !== 'election') return { type: 'notHeld' };
-  const { valueBytes } = quotasOf(step.store.namespace(session.namespace));
+  const { valueBytes } = step.store.quotasOf(step.store.namespace(session.namespace));
   if (value.length > valueBytes) return exceeded('valueBytes', valueBytes);
   const stake: Stake = { ...hold, want: { kind: 'election', value } };
   step.store.putStake(stake);

@@ -6,7 +6,7 @@ import { MAX_NAMESPACES } from '../model/quotas.js';
 import type { CloseResult, ExpireResult, OpenResult } from '../model/results.js';
 import { settleObject } from './grants.js';
 import type { Session } from './records.js';
-import { exceeded, quotasOf, type Step } from './step.js';
+import { exceeded, type Step } from './step.js';
 
 export function openSession(step: Step, { session: id, namespace: name, owner, ttlMs }: OpenSession): OpenResult {
   const { store, index } = step;
@@ -19,7 +19,7 @@ export function openSession(step: Step, { session: id, namespace: name, owner, t
   const namespace = store.namespace(name);
   const isNew = namespace.sessions === 0 && namespace.quotas === undefined;
   if (isNew && store.trees.namespaces.size >= MAX_NAMESPACES) return exceeded('namespaces', MAX_NAMESPACES);
-  const { sessions, ownerBytes } = quotasOf(namespace);
+  const { sessions, ownerBytes } = store.quotasOf(namespace);
   if (namespace.sessions >= sessions) return exceeded('sessions', sessions);
   if (sizeOf(owner) > ownerBytes) return exceeded('ownerBytes', ownerBytes);
   store.addSession({ id, no: index, namespace: name, owner, ttlMs, epoch: index, floor: 0, requests: 0 });

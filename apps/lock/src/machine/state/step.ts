@@ -1,9 +1,8 @@
 import type { LockEvent } from '../model/events.js';
 import type { RequestId, SessionId } from '../model/ids.js';
-import { DEFAULT_QUOTAS, type Quotas } from '../model/quotas.js';
 import type { QuotaExceeded, Result } from '../model/results.js';
 import { objectKey } from './keys.js';
-import type { Claim, LockObject, Namespace, Session, Stake } from './records.js';
+import type { Claim, LockObject, Session, Stake } from './records.js';
 import type { Store } from './store.js';
 
 /** The context for applying one command. */
@@ -64,7 +63,7 @@ export class Step {
   /** Returns the quota that one more request record would exceed, if any. */
   checkRequestQuota(session: Session): QuotaExceeded | undefined {
     const namespace = this.store.namespace(session.namespace);
-    const { sessionRequests, requests } = quotasOf(namespace);
+    const { sessionRequests, requests } = this.store.quotasOf(namespace);
     if (session.requests >= sessionRequests) return exceeded('sessionRequests', sessionRequests);
     return namespace.requests >= requests ? exceeded('requests', requests) : undefined;
   }
@@ -73,10 +72,6 @@ export class Step {
 export function splitKey(key: string): [namespace: string, name: string] {
   const slash = key.indexOf('/');
   return [key.slice(0, slash), key.slice(slash + 1)];
-}
-
-export function quotasOf(namespace: Namespace): Quotas {
-  return namespace.quotas ?? DEFAULT_QUOTAS;
 }
 
 export function exceeded(which: QuotaExceeded['which'], limit: number): QuotaExceeded {

@@ -1,9 +1,18 @@
 import { newTree, rank, type Tree } from '@lolraft/app/parts';
 import { invariant } from '@lolraft/raft-core/internal';
 import type { RequestId, SessionId } from '../model/ids.js';
+import { DEFAULT_QUOTAS, FORMER_QUOTAS, type Quotas } from '../model/quotas.js';
 import { compareCompositeKeys, compareStrings, LAST, type CompositeKey, objectKey } from './keys.js';
 import type { TokenSkip } from '@lolraft/raft-core/internal';
-import { type Claim, type LockObject, type Namespace, type Session, type Stake, weightOf } from './records.js';
+import {
+  type Claim,
+  type LockObject,
+  type Namespace,
+  type Session,
+  sizeOfObject,
+  type Stake,
+  weightOf,
+} from './records.js';
 
 /** The trees of a state: primary records, then indexes derived from them. */
 export interface Trees {
@@ -53,6 +62,11 @@ export class Store {
   isRecovered = false;
   /** Undefined until a restore or recovery has taken the tokens from the clock. */
   tokens: TokenSkip | undefined;
+  /**
+   * Whether the rules of cluster version 11 are in force: a session may have more requests by default, and a request
+   * with another size of a semaphore waits.
+   */
+  isUpgraded = false;
   #clock: number;
 
   private constructor(trees: Trees, clock: number) {
@@ -82,6 +96,7 @@ export class Store {
     const copy = new Store(clones, this.#clock);
     copy.isRecovered = this.isRecovered;
     copy.tokens = this.tokens;
+    copy.isUpgraded = this.isUpgraded;
     return copy;
   }
 
@@ -91,6 +106,10 @@ export class Store {
     return (
       this.trees.namespaces.get(name) ?? { name, quotas: undefined, sessions: 0, objects: 0, waiters: 0, requests: 0 }
     );
+  }
+
+  quotasOf({ quotas }: Namespace): Quotas {
+    return quotas ?? (this.isUpgraded ? DEFAULT_QUOTAS : FORMER_QUOTAS);
   }
 
   putNamespace(namespace: Namespace): void {
@@ -229,6 +248,7 @@ export class Store {
     } else {
       this.trees.held.set([objectNo, token, no], true);
       this.#change(object, ({ holds, used, leaving }) => ({
+        size: sizeOfObject(want),
         holds: holds + 1,
         used: used + weightOf(want),
         leaving: leaving + (stake.leaves.length > 0 ? 1 : 0),

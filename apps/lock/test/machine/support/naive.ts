@@ -1,5 +1,5 @@
 import type { Command, Quotas, RequestId, Result, SessionId, Token, Want } from '../../../src/index.js';
-import { DEFAULT_QUOTAS, MAX_NAMESPACES, MAX_STAKE_REQUESTS } from '../../../src/machine/index.js';
+import { DEFAULT_QUOTAS, FORMER_QUOTAS, MAX_NAMESPACES, MAX_STAKE_REQUESTS } from '../../../src/machine/index.js';
 
 /** A holder of an object if it has a token; otherwise a waiter. */
 export interface ModelStake {
@@ -45,12 +45,13 @@ export class Naive {
   readonly sessions = new Map<SessionId, Member>();
   readonly quotas = new Map<string, Quotas>();
   objects: ModelObject[] = [];
+  isUpgraded = false;
 
   apply(command: Command, index: number, term: number): Result {
     const result = this.#apply(command, index, term);
     for (const object of this.objects) this.#advance(object, index);
     this.objects = this.objects.filter(({ stakes }) => stakes.length > 0);
-    if ((command.type === 'acquire' || command.type === 'leave') && result.type === 'queued')
+    if (('want' in command || command.type === 'leave') && result.type === 'queued')
       return this.stateOf(command.session, command.request) ?? result;
     return result;
   }
@@ -58,7 +59,7 @@ export class Naive {
   // ---- counting ----
 
   quotasOf(namespace: string): Quotas {
-    return this.quotas.get(namespace) ?? DEFAULT_QUOTAS;
+    return this.quotas.get(namespace) ?? (this.isUpgraded ? DEFAULT_QUOTAS : FORMER_QUOTAS);
   }
 
   counts(namespace: string): { sessions: number; objects: number; waiters: number; requests: number } {
@@ -118,7 +119,7 @@ export class Naive {
           : !holders.some((each) => each.want.kind === 'rwlock' && each.want.mode === 'write');
       case 'semaphore': {
         const taken = holders.reduce((sum, each) => sum + (each.want.kind === 'semaphore' ? each.want.weight : 0), 0);
-        return taken + want.weight <= want.permits;
+        return taken + want.weight <= want.permits && holders.every((each) => sizeOf(each.want) === want.permits);
       }
       case 'barrier':
         return holders.length === 0 && object.stakes.length >= want.parties;
@@ -170,6 +171,9 @@ export class Naive {
       }
       case 'checkpointSessions':
         return { type: 'checkpointed' };
+      case 'upgrade':
+        this.isUpgraded = true;
+        return { type: 'upgraded' };
       case 'setQuotas':
         if (command.quotas === undefined) this.quotas.delete(command.namespace);
         else if (!this.#namespaces().has(command.namespace) && this.#namespaces().size >= MAX_NAMESPACES)
@@ -193,6 +197,7 @@ export class Naive {
     member.over = new Map([...member.over].filter(([request]) => request >= member.floor));
     switch (command.type) {
       case 'acquire':
+      case 'acquireSeparately':
         return this.#acquire(command, member);
       case 'leave':
         return this.#leave(command, member);
@@ -256,7 +261,7 @@ export class Naive {
     return this.counts(namespace).requests >= requests ? quota('requests', requests) : undefined;
   }
 
-  #acquire(command: Command & { type: 'acquire' }, member: Member): Result {
+  #acquire(command: Extract<Command, { want: Want }>, member: Member): Result {
     const { session, request, name, want } = command;
     const before = this.#stakeOf(session, request);
     if (before !== undefined) {
@@ -284,7 +289,7 @@ export class Naive {
   }
 
   /** Returns `queued` if the request was accepted. The caller then checks whether it is granted immediately. */
-  #enqueue({ session, request, name, want, wait }: Command & { type: 'acquire' }, member: Member): Result {
+  #enqueue({ type, session, request, name, want, wait }: Extract<Command, { want: Want }>, member: Member): Result {
     const { namespace } = member;
     const limits = this.quotasOf(namespace);
     const queued: Result = { type: 'queued', position: 0 };
@@ -295,11 +300,12 @@ export class Naive {
     if (known === undefined && this.counts(namespace).objects >= limits.objects)
       return quota('objects', limits.objects);
     if (known !== undefined && known.want.kind !== want.kind) return { type: 'kindMismatch', kind: known.want.kind };
-    if (known !== undefined && sizeOf(known.want) !== sizeOf(want))
+    if (known !== undefined && sizeOf(known.want) !== sizeOf(want) && !(this.isUpgraded && want.kind === 'semaphore'))
       return { type: 'sizeMismatch', size: sizeOf(known.want) };
     const mine = known?.stakes.filter((stake) => stake.session === session && stake.leaves.length === 0) ?? [];
     // Prefer the session's waiter to its hold. Only a barrier allows both.
-    const own = want.kind === 'semaphore' ? undefined : (mine.find(({ token }) => token === 0) ?? mine[0]);
+    const own =
+      want.kind === 'semaphore' || type !== 'acquire' ? undefined : (mine.find(({ token }) => token === 0) ?? mine[0]);
     if (own !== undefined) {
       if (!this.#serves(own.want, want)) return { type: 'upgradeRefused' };
       if (own.token === 0 && !wait) return { type: 'busy' };

@@ -1,11 +1,12 @@
 import type { KeepAlive, KeptLease } from '@lolraft/raft-client/leases';
 import { LeaseTime } from '@lolraft/raft-client/leases/internal';
-import { type Clock, ClosedError, type Timer } from '@lolraft/raft-core';
+import { ClosedError, type Timer } from '@lolraft/raft-core';
 import { CLOSE_SESSION } from '../../codec/methods.js';
 import { sessionHex } from '../../protocol/session-id.js';
 import { EndSignal } from '../end-signal.js';
-import type { LockCalls } from '../lock-calls.js';
 import { SessionExpiredError } from '../lock-error.js';
+import type { RequestsDeps } from './entry.js';
+import { waitForWork } from './margin.js';
 import { Requests } from './requests.js';
 
 /** A session with the lock service. Its client keeps it alive until you close it. */
@@ -21,7 +22,8 @@ export interface Session extends AsyncDisposable {
   /** Fires when the session is over: with a `ClosedError` if you closed it, else with a `SessionExpiredError`. */
   readonly signal: AbortSignal;
   /**
-   * Ends the session, releasing its holds and withdrawing its requests.
+   * Ends the session, releasing its holds and withdrawing its requests. Work that has the signal of a lock first gets
+   * the session's `grace` to release it.
    * @throws {RaftError} if the cluster could not be notified. The session then ends after its `ttl`.
    */
   close(): Promise<void>;
@@ -33,18 +35,15 @@ export interface SessionInfo {
   readonly idBytes: Uint8Array;
   readonly namespace: string;
   readonly owner: string;
+  /** The cluster keeps the session for the sum of these. */
   readonly ttl: number;
+  readonly grace: number;
 }
 
-export interface SessionDeps {
-  readonly clock: Clock;
-  readonly calls: LockCalls;
+export interface SessionDeps extends RequestsDeps {
   readonly keepAlive: KeepAlive<ClientSession>;
-  /** Milliseconds that a call may take. */
-  readonly timeout: number;
-  /** Tracks a background task, which must not reject. */
-  readonly background: (task: Promise<void>) => void;
-  readonly onEnd: (session: ClientSession) => void;
+  /** @param workEnded resolves when the cluster may be notified. */
+  readonly onEnd: (session: ClientSession, workEnded: Promise<void>) => void;
 }
 
 export class ClientSession implements Session, KeptLease {
@@ -55,7 +54,9 @@ export class ClientSession implements Session, KeptLease {
   readonly ttl: number;
   readonly requests: Requests;
   readonly #deps: SessionDeps;
+  readonly #grace: number;
   readonly #lease: LeaseTime;
+  #workEnded: Promise<void> | undefined;
   #timer: Timer | undefined;
   readonly #ended = new EndSignal();
   /** The error of the last keep-alive, if it failed. */
@@ -69,6 +70,7 @@ export class ClientSession implements Session, KeptLease {
     this.namespace = info.namespace;
     this.owner = info.owner;
     this.ttl = info.ttl;
+    this.#grace = info.grace;
     this.#deps = deps;
     this.#lease = new LeaseTime(sentAt, info.ttl);
     this.requests = new Requests(
@@ -127,7 +129,7 @@ export class ClientSession implements Session, KeptLease {
 
   prolong(sentAt: number, ttl: number): void {
     this.#keepAliveError = undefined;
-    this.#lease.extend(sentAt, ttl);
+    this.#lease.extend(sentAt, ttl - this.#grace);
     this.check();
   }
 
@@ -144,10 +146,14 @@ export class ClientSession implements Session, KeptLease {
   #end(reason: Error, why: 'expired' | 'closed'): void {
     if (this.#ended.isOver) return;
     this.#timer?.cancel();
-    this.requests.loseAll(why, reason.cause);
+    const { clock, calls, keepAlive, onEnd } = this.#deps;
+    const holds = this.requests.holds();
+    // A listener of a hold may call this method again.
+    this.#workEnded ??= waitForWork(clock, holds, this.#grace, why === 'closed' ? this.#ended : calls.closed);
+    for (const hold of holds) hold.lose(why, reason.cause);
     this.#ended.end(reason);
-    this.#deps.keepAlive.remove(this);
-    this.#deps.onEnd(this);
+    keepAlive.remove(this);
+    onEnd(this, this.#workEnded);
   }
 
   close(): Promise<void> {
@@ -182,6 +188,7 @@ export class ClientSession implements Session, KeptLease {
 
   async #sendClose(timeout = this.#deps.timeout): Promise<void> {
     const { calls } = this.#deps;
+    await this.#workEnded;
     try {
       await calls.call(CLOSE_SESSION, { session: this.idBytes }, { timeout });
     } catch (error) {

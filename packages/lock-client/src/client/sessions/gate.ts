@@ -14,8 +14,8 @@ export interface WaitLimit {
 }
 
 /**
- * A local FIFO read-write lock for one name within one session. It is needed because the cluster treats a session as
- * one holder, and would grant it a lock that it already holds.
+ * A local FIFO read-write lock for one name within one session. A cluster below version 11 treats a session as one
+ * holder, and would grant it a lock that it already holds.
  */
 export class Gate {
   readonly #name: string;

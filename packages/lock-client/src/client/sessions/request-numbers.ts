@@ -14,6 +14,10 @@ export class RequestNumbers {
     this.#open.delete(request);
   }
 
+  isOpen(request: number): boolean {
+    return this.#open.has(request);
+  }
+
   /** No request below this number will be sent again. */
   get floor(): number {
     for (const first of this.#open) return first;

@@ -1,116 +1,93 @@
-import { AbortedError, type Clock, DeadlineExceededError, ProtocolError, RaftError } from '@lolraft/raft-core';
-import { waitFor } from '@lolraft/raft-core/internal';
-import { ACQUIRE, LEAVE, RELEASE } from '../../codec/methods.js';
+import { AbortedError, DeadlineExceededError } from '@lolraft/raft-core';
+import { waitAtMost, waitFor } from '@lolraft/raft-core/internal';
+import { LEAVE } from '../../codec/methods.js';
 import { EndSignal } from '../end-signal.js';
-import { Gate } from './gate.js';
 import { Hold, type Holder, type ReleaseOptions } from '../hold.js';
 import { LinkedSignal } from '../linked-signal.js';
-import type { LockCalls } from '../lock-calls.js';
-import { LockError, type LossCause, NotAcquiredError, RequestEndedError, SessionExpiredError } from '../lock-error.js';
+import { LockError, NotAcquiredError, NotHeldError, RequestEndedError, SessionExpiredError } from '../lock-error.js';
 import { pause } from '../pause.js';
-import { RequestNumbers } from './request-numbers.js';
-import { SessionWatch } from './session-watch.js';
 import type { Want } from '../wants.js';
-
-/** The session that owns the requests. */
-export interface RequestsSession {
-  readonly idBytes: Uint8Array;
-  readonly namespace: string;
-  /** Fires with the session's end. */
-  readonly ended: EndSignal;
-  /** Whether the session is still alive by the local clock. */
-  check(): boolean;
-  /** Called when the service reports that the session has ended. */
-  gone(error?: unknown): void;
-  /** Called when a node does not know the session. Sends an early keep-alive to check with the leader. */
-  isInDoubt(): void;
-}
-
-export interface RequestsDeps {
-  readonly clock: Clock;
-  readonly calls: LockCalls;
-  /** Milliseconds that a call may take. */
-  readonly timeout: number;
-  readonly background: (task: Promise<void>) => void;
-}
+import {
+  type Entry,
+  isTimeout,
+  LONG_POLL_MS,
+  type RequestsDeps,
+  type RequestsSession,
+  type SenderDeps,
+} from './entry.js';
+import { Gate } from './gate.js';
+import { ReentrantSender } from './reentrant-sender.js';
+import { RequestNumbers } from './request-numbers.js';
+import { SeparateSender } from './separate-sender.js';
 
 export interface WaitOptions {
-  /** Milliseconds to wait in the queue; undefined for no limit. */
-  readonly wait?: number | undefined;
-  readonly signal?: AbortSignal | undefined;
+  /** The clock time at which the wait in the queue ends; Infinity for no limit. */
+  readonly until: number;
+  readonly signal: AbortSignal | undefined;
 }
 
 export interface RequestOptions extends WaitOptions {
+  /** See `RequestsDeps.nextOrder`. */
+  readonly order: number;
   /** See `AcquireOptions`. */
-  readonly atLeastFor?: number | undefined;
+  readonly atLeastFor: number;
 }
-
-/** A request, tracked from its first attempt until it neither holds nor waits. */
-interface Entry {
-  readonly request: number;
-  readonly name: string;
-  readonly want: Want;
-  /** Releases the session's local gate. */
-  readonly leave: () => void;
-  /** Whether an administrator has broken the hold. */
-  isBroken: boolean;
-  hold: Hold | undefined;
-  givingBack: Promise<void> | undefined;
-  /** The hold is not released before this time. */
-  keptUntil: number;
-}
-
-/** How long one call of a long wait lasts, before it is repeated with the same request id. */
-const LONG_POLL_MS = 600_000;
 
 /**
  * The lock requests of one session. Each is retried under the same id until its outcome is known, and is reliably
  * released or withdrawn.
+ *
+ * Until the cluster has confirmed that it keeps requests apart, only the local gates do. After that, all requests move
+ * to `SeparateSender`, also those that wait.
  */
 export class Requests implements Holder {
   readonly #session: RequestsSession;
-  readonly #deps: RequestsDeps;
+  readonly #deps: SenderDeps;
   readonly #numbers = new RequestNumbers();
   readonly #entries = new Map<number, Entry>();
   readonly #gates = new Map<string, Gate>();
-  readonly #watch: SessionWatch;
+  /** Fires when the session ends, or the cluster confirms separate requests. */
+  readonly #reentranceEnded = new EndSignal();
+  #sender: ReentrantSender | SeparateSender;
 
   constructor(session: RequestsSession, deps: RequestsDeps) {
+    const onBroken = (entry: Entry): void => this.#broken(entry);
     this.#session = session;
-    this.#deps = deps;
-    this.#watch = new SessionWatch(session, deps, {
-      onState: () => {
-        for (const entry of this.#entries.values()) this.#verifyIfOld(entry);
-      },
-      onBroken: (requests) => this.#broken(requests),
-    });
+    this.#deps = { ...deps, session, numbers: this.#numbers, entries: this.#entries, onBroken };
+    this.#sender = new ReentrantSender(this.#deps, this.#reentranceEnded);
+    session.ended.add(() => this.#reentranceEnded.end(session.ended.reason));
+  }
+
+  /** Call it when a response for this session has `separateRequests`. */
+  confirmSeparate(): void {
+    if (this.#reentranceEnded.isOver) return;
+    this.#sender = new SeparateSender(this.#deps);
+    this.#reentranceEnded.end(undefined);
   }
 
   check(): boolean {
     return this.#session.check();
   }
 
-  /** Marks all holds as lost, when the session has ended. */
-  loseAll(why: LossCause, cause: unknown): void {
-    for (const { hold } of this.#entries.values()) hold?.lose(why, cause);
+  /** Those that are neither released nor known to be lost. */
+  holds(): Hold[] {
+    return [...this.#entries.values()].flatMap(({ hold }) => (hold?.isLost === false ? [hold] : []));
   }
 
   /**
    * If this throws, nothing is held: a request that may be queued or granted is withdrawn in the background.
    * @throws {LockError} such as `NotAcquiredError` if the wait times out; {RaftError} otherwise.
    */
-  async acquire(name: string, want: Want, { wait, signal, atLeastFor = 0 }: RequestOptions): Promise<Hold> {
-    const { ended } = this.#session;
+  async acquire(name: string, want: Want, options: RequestOptions): Promise<Hold> {
+    const { signal, order, atLeastFor } = options;
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
-    if (!this.check()) throw ended.reason;
-    const until = wait === undefined ? Infinity : this.#deps.clock.now() + wait;
-    using linked = new LinkedSignal(signal, ended);
+    if (!this.check()) throw this.#session.ended.reason;
     try {
-      const leave = await this.#enterGate(name, want, until, linked.signal);
-      const entry = this.#begin(name, want, leave);
-      const hold = await this.#acquire(entry, until, linked.signal);
+      const leaveGate = this.#needsGate(want) ? await this.#enterGate(name, want, options) : undefined;
+      const entry = this.#begin(name, want, order, leaveGate);
+      const hold = await this.#acquire(entry, options);
       // The grant came just before now, so this keeps the hold for at least `atLeastFor`.
-      entry.keptUntil = this.#deps.clock.now() + atLeastFor;
+      if (atLeastFor > 0) entry.keptUntil = this.#deps.clock.now() + atLeastFor;
       return hold;
     } catch (error) {
       throw this.#callerError(error, signal);
@@ -123,69 +100,67 @@ export class Requests implements Holder {
     return signal?.aborted === true ? new AbortedError('unknown', signal.reason) : error;
   }
 
-  async #enterGate(name: string, { within }: Want, until: number, signal: AbortSignal): Promise<() => void> {
-    if (within === 'free') return () => undefined;
+  /** The service takes a session for one party of a barrier, at each cluster version. */
+  #needsGate({ within }: Want): boolean {
+    return within === 'party' || (within !== 'free' && this.#sender instanceof ReentrantSender);
+  }
+
+  /** @returns undefined if the gate has become needless meanwhile. */
+  async #enterGate(name: string, want: Want, { until, signal }: WaitOptions): Promise<(() => void) | undefined> {
     let gate = this.#gates.get(name);
     if (gate === undefined) {
       gate = new Gate(name, this.#deps.clock, () => this.#gates.delete(name));
       this.#gates.set(name, gate);
     }
-    return gate.enter(within === 'shared', { until, signal });
-  }
-
-  #begin(name: string, want: Want, leave: () => void): Entry {
-    const request = this.#numbers.next();
-    const state = { isBroken: false, hold: undefined, givingBack: undefined, keptUntil: 0 };
-    const entry: Entry = { request, name, want, leave, ...state };
-    this.#entries.set(request, entry);
-    this.#watch.begin();
-    return entry;
-  }
-
-  async #acquire(entry: Entry, until: number, signal: AbortSignal): Promise<Hold> {
-    const { request, name } = entry;
+    using linked = new LinkedSignal(signal, want.within === 'party' ? this.#session.ended : this.#reentranceEnded);
     try {
-      const token = await this.#sendAcquire(entry, until, signal);
-      // During the call, the session may have expired or the caller may have aborted.
-      if (!this.check()) throw this.#session.ended.reason;
-      signal.throwIfAborted();
-      const hold = new Hold(this, name, request, token);
-      this.#numbers.settle(request);
-      entry.hold = hold;
-      if (entry.isBroken) this.#lost(entry);
-      else this.#verifyIfOld(entry);
-      return hold;
+      return await gate.enter(want.within === 'shared', { until, signal: linked.signal });
     } catch (error) {
-      this.#endIfExpired(error);
-      if (error instanceof LockError) this.#forget(entry);
-      else this.#deps.background(this.#withdraw(entry));
-      throw error;
+      if (this.#needsGate(want) || error instanceof NotAcquiredError) throw error;
+      return undefined;
     }
   }
 
-  /** Sends the request under the same id until there is a response. @returns the token. */
-  async #sendAcquire({ request, name, want }: Entry, until: number, signal: AbortSignal): Promise<number> {
-    const { clock, calls, timeout } = this.#deps;
-    for (;;) {
-      const left = Math.max(0, Math.ceil(until - clock.now()));
-      const isLong = left > LONG_POLL_MS;
-      const message = {
-        session: this.#session.idBytes,
-        request,
-        floor: this.#numbers.floor,
-        name,
-        want: want.message,
-        ...(isLong ? { waitOpen: true } : { waitFor: left }),
-      };
-      const options = { signal, waits: true, timeout: isLong ? LONG_POLL_MS : left + timeout };
-      try {
-        const { token, busy } = await calls.call(ACQUIRE, message, options);
-        if (busy === true) throw new NotAcquiredError(name);
-        if (typeof token === 'number') return token;
-        throw new ProtocolError('a blocking request got a queue position as its response');
-      } catch (error) {
-        if (!isLong || !isTimeout(error)) throw error;
+  #begin(name: string, want: Want, order: number, leaveGate: Entry['leaveGate']): Entry {
+    const entry: Entry = {
+      request: this.#numbers.next(),
+      order,
+      name,
+      want,
+      leaveGate,
+      isRefused: false,
+      isBroken: false,
+      hasAskedToLeave: false,
+      hold: undefined,
+      givingBack: undefined,
+      keptUntil: 0,
+    };
+    this.#entries.set(entry.request, entry);
+    return entry;
+  }
+
+  async #acquire(entry: Entry, { until, signal }: WaitOptions): Promise<Hold> {
+    const { request, name } = entry;
+    try {
+      let token: number | undefined;
+      // During each call, the session may have expired or the caller may have aborted.
+      for (;;) {
+        if (!this.check()) throw this.#session.ended.reason;
+        signal?.throwIfAborted();
+        if (token !== undefined) break;
+        token = await this.#sender.acquire(entry, until, signal);
       }
+      const hold = new Hold(this, name, request, token);
+      this.#numbers.settle(request);
+      entry.hold = hold;
+      if (entry.isBroken) this.#broken(entry);
+      else if (this.#sender instanceof ReentrantSender) this.#sender.verifyIfOld(entry);
+      return hold;
+    } catch (error) {
+      this.#endIfExpired(error);
+      if (entry.isRefused) this.#forget(entry);
+      else void this.#withdraw(entry);
+      throw error;
     }
   }
 
@@ -198,86 +173,73 @@ export class Requests implements Holder {
   #forget(entry: Entry): void {
     this.#numbers.settle(entry.request);
     this.#entries.delete(entry.request);
-    entry.leave();
+    entry.leaveGate?.();
   }
 
-  giveBack(hold: Hold, { signal, timeout = this.#deps.timeout }: ReleaseOptions): Promise<void> {
+  /** A timeout or abort ends the wait, but not the release. */
+  async giveBack(hold: Hold, { signal, timeout = this.#deps.timeout }: ReleaseOptions): Promise<void> {
     const entry = this.#entries.get(hold.request);
-    if (entry === undefined || this.#session.ended.isOver) return Promise.resolve();
-    const task = this.#withdraw(entry);
-    this.#deps.background(task);
-    return this.#withTimeout(task, timeout + this.#keptFor(entry), signal);
-  }
-
-  /** Waits for a task. A timeout or abort ends the wait but not the task. */
-  async #withTimeout(task: Promise<void>, timeout: number, signal: AbortSignal | undefined): Promise<void> {
-    const over = new EndSignal();
-    using linked = new LinkedSignal(signal, over);
-    const isDone = task.then(() => true);
-    const isOver = waitFor(this.#deps.clock, timeout, linked.signal).then(() => false);
-    try {
-      if (await Promise.race([isDone, isOver])) return;
-    } finally {
-      over.end(undefined);
-    }
+    if (entry === undefined || this.#session.ended.isOver) return;
+    await waitAtMost(this.#deps.clock, this.#withdraw(entry), timeout + this.#keptFor(entry), signal);
+    if (!this.#entries.has(hold.request)) return;
     throw signal?.aborted === true ? new AbortedError('unknown', signal.reason) : new DeadlineExceededError('unknown');
   }
 
-  /** Releases or withdraws a request in any state, retrying for as long as the session lives. */
+  /** Releases or withdraws a request in any state, retrying for as long as the session lives. Never rejects. */
   #withdraw(entry: Entry): Promise<void> {
-    entry.givingBack ??= this.#releaseWhenDue(entry).then(() => this.#forget(entry));
+    if (entry.givingBack === undefined) this.#deps.background((entry.givingBack = this.#releaseWhenDue(entry)));
     return entry.givingBack;
   }
 
   /** The remaining milliseconds of `atLeastFor`. */
   #keptFor({ keptUntil }: Entry): number {
-    return Math.max(0, keptUntil - this.#deps.clock.now());
+    return keptUntil === 0 ? 0 : Math.max(0, keptUntil - this.#deps.clock.now());
   }
 
-  #releaseWhenDue(entry: Entry): Promise<void> {
+  async #releaseWhenDue(entry: Entry): Promise<void> {
     const left = this.#keptFor(entry);
-    return left === 0 ? this.#release(entry.request) : this.#sleep(left).then(() => this.#release(entry.request));
-  }
-
-  async #sleep(milliseconds: number): Promise<void> {
-    using linked = new LinkedSignal(undefined, this.#session.ended);
-    await waitFor(this.#deps.clock, milliseconds, linked.signal);
+    if (left > 0) {
+      using linked = new LinkedSignal(undefined, this.#session.ended);
+      await waitFor(this.#deps.clock, left, linked.signal);
+    }
+    await this.#release(entry.request);
+    this.#forget(entry);
   }
 
   async #release(request: number): Promise<void> {
-    const { clock, calls, timeout } = this.#deps;
-    const { ended, idBytes: session } = this.#session;
-    using linked = new LinkedSignal(undefined, ended);
-    const { signal } = linked;
+    const { ended } = this.#session;
     // The request will not be retried. An attempt still in flight will find it released or below the floor.
     this.#numbers.settle(request);
-    for (let failures = 1; !signal.aborted; failures++) {
+    for (let failures = 1; !ended.isOver; failures++) {
       try {
-        await calls.call(RELEASE, { session, request, floor: this.#numbers.floor }, { signal, timeout });
-        return;
+        return await this.#sender.release(request);
       } catch (error) {
         this.#endIfExpired(error);
         // The request is not held or has already ended. Only a quota error is retried, because capacity may be freed.
         if (error instanceof LockError && error.code !== 'QUOTA_EXCEEDED') return;
       }
-      await pause(clock, failures, signal);
+      using linked = new LinkedSignal(undefined, ended);
+      await pause(this.#deps.clock, failures, linked.signal);
     }
   }
 
   /**
    * Waits until all parties have left the barrier, which ends the hold.
-   * @throws as `acquire`. The party is then still inside.
+   * @throws as `acquire`. The party may then still be inside.
    */
-  async leave(hold: Hold, { wait, signal }: WaitOptions): Promise<void> {
+  async leave(hold: Hold, { until, signal }: WaitOptions): Promise<void> {
     const { ended, idBytes: session } = this.#session;
     if (signal?.aborted === true) throw new AbortedError('not_applied', signal.reason);
     if (!this.check()) throw ended.reason;
-    const until = wait === undefined ? Infinity : this.#deps.clock.now() + wait;
+    // A hold that is held has its entry.
+    const entry = this.#entries.get(hold.request) as Entry;
+    const isRepeated = entry.hasAskedToLeave;
+    entry.hasAskedToLeave = true;
     const request = this.#numbers.next();
     using linked = new LinkedSignal(signal, ended);
     try {
       const message = { session, request, floor: this.#numbers.floor, name: hold.name };
-      await this.#sendLeave(message, until, linked.signal);
+      await this.#sendLeave(message, until, linked.signal, isRepeated);
     } catch (error) {
       this.#endIfExpired(error);
       if (!(error instanceof LockError)) this.#deps.background(this.#release(request));
@@ -288,14 +250,14 @@ export class Requests implements Holder {
       this.#numbers.settle(request);
     }
     hold.lose('released');
-    const entry = this.#entries.get(hold.request);
-    if (entry !== undefined) this.#forget(entry);
+    this.#forget(entry);
   }
 
   async #sendLeave(
     message: { session: Uint8Array; request: number; floor: number; name: string },
     until: number,
     signal: AbortSignal,
+    isRepeated: boolean,
   ): Promise<void> {
     const { clock, calls } = this.#deps;
     for (;;) {
@@ -306,57 +268,18 @@ export class Requests implements Holder {
       } catch (error) {
         // The response to an earlier attempt was lost.
         if (error instanceof RequestEndedError && error.ending === 'left') return;
+        // The round has ended before an earlier request to leave was withdrawn.
+        if (error instanceof NotHeldError && isRepeated) return;
         if (left <= LONG_POLL_MS || !isTimeout(error)) throw error;
       }
     }
   }
 
-  #broken(requests: readonly number[]): void {
-    for (const request of requests) {
-      const entry = this.#entries.get(request);
-      if (entry === undefined) continue;
-      entry.isBroken = true;
-      if (entry.hold !== undefined) this.#lost(entry);
-    }
-  }
-
-  /** Handles a hold that an administrator has broken. */
-  #lost(entry: Entry): void {
-    entry.hold?.lose('broken');
+  /** Handles a hold that an administrator has broken. Its grant may still be on its way. */
+  #broken(entry: Entry): void {
+    entry.isBroken = true;
+    if (entry.hold === undefined) return;
+    entry.hold.lose('broken');
     if (entry.givingBack === undefined) this.#forget(entry);
   }
-
-  /** A hold granted before the watch started may have been broken without an event reaching this client. */
-  #verifyIfOld(entry: Entry): void {
-    const { hold } = entry;
-    if (hold !== undefined && hold.grantedToken <= this.#watch.beganAt)
-      this.#deps.background(this.#verify(entry, hold));
-  }
-
-  /** Checks that the hold still exists, by repeating its request: the response then has the same token. */
-  async #verify(entry: Entry, hold: Hold): Promise<void> {
-    const { request, name, want } = entry;
-    const { clock, calls, timeout } = this.#deps;
-    const { ended, idBytes: session } = this.#session;
-    using linked = new LinkedSignal(undefined, ended);
-    const { signal } = linked;
-    // Send no floor, because a floor above the request id would make the request invalid.
-    const message = { session, request, floor: 0, name, want: want.message, waitFor: 0 };
-    for (let failures = 1; hold.isHeld; failures++) {
-      try {
-        const { token } = await calls.call(ACQUIRE, message, { signal, timeout });
-        if (token === hold.grantedToken) return;
-        this.#broken([request]);
-      } catch (error) {
-        this.#endIfExpired(error);
-        if (error instanceof RequestEndedError) this.#broken([request]);
-        if (error instanceof LockError) return;
-      }
-      await pause(clock, failures, signal);
-    }
-  }
-}
-
-function isTimeout(error: unknown): boolean {
-  return error instanceof RaftError && error.code === 'DEADLINE_EXCEEDED';
 }

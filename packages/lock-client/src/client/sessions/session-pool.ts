@@ -1,14 +1,15 @@
 import { KeepAlive } from '@lolraft/raft-client/leases';
 import { LeaseTime } from '@lolraft/raft-client/leases/internal';
 import { AbortedError, type Clock, ClosedError, OverloadedError } from '@lolraft/raft-core';
-import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
+import { onAbort } from '@lolraft/raft-core/internal';
 import { CLOSE_SESSION, KEEP_ALIVE, OPEN_SESSION } from '../../codec/methods.js';
-import { MAX_KEPT_SESSIONS } from '../../protocol/limits.js';
+import { MAX_KEPT_SESSIONS, MAX_TTL_MS } from '../../protocol/limits.js';
 import { SESSION_BYTES } from '../../protocol/session-id.js';
 import { ClientSession, type SessionDeps } from './client-session.js';
 import type { LockCalls } from '../lock-calls.js';
 import { SessionExpiredError } from '../lock-error.js';
 import type { CheckedSession } from '../options.js';
+import { pause } from '../pause.js';
 
 /** How long a closing client waits for each response, in milliseconds. Sessions that it cannot close will expire. */
 const CLOSE_TIMEOUT = 2_000;
@@ -19,16 +20,22 @@ const CLOSE_CONCURRENCY = 128;
 
 /** The sessions of a client, and their background tasks. */
 export class SessionPool {
-  readonly #deps: SessionDeps;
+  readonly deps: SessionDeps;
+  /** Whether a session has ever been opened. */
+  hasReachedCluster = false;
   readonly #sessions = new Set<ClientSession>();
   /** The sessions that the client opened for itself, by namespace and TTL. */
   readonly #shared = new Map<string, Promise<ClientSession>>();
   readonly #background = new Set<Promise<void>>();
+  /** The waits of ended sessions for their work. */
+  readonly #margins = new Set<Promise<void>>();
+  #pause: Promise<void> | undefined;
+  #order = 0;
   #opening = 0;
   #isClosed = false;
 
   constructor(clock: Clock, calls: LockCalls, timeout: number) {
-    this.#deps = {
+    this.deps = {
       clock,
       calls,
       timeout,
@@ -36,12 +43,17 @@ export class SessionPool {
         most: MAX_KEPT_SESSIONS,
         async send(sessions, limit) {
           const ids = sessions.map(({ idBytes }) => idBytes);
-          const { sessions: kept } = await calls.call(KEEP_ALIVE, { sessions: ids }, { timeout: limit });
-          return kept.map(({ ttl }) => ttl ?? 0);
+          const response = await calls.call(KEEP_ALIVE, { sessions: ids }, { timeout: limit });
+          if (response.separateRequests) for (const { requests } of sessions) requests.confirmSeparate();
+          return response.sessions.map(({ ttl }) => ttl ?? 0);
         },
       }),
-      background: (task) => this.#run(task),
-      onEnd: (session) => this.#sessions.delete(session),
+      background: (task) => track(this.#background, task),
+      nextOrder: () => ++this.#order,
+      onEnd: (session, workEnded) => {
+        this.#sessions.delete(session);
+        track(this.#margins, workEnded);
+      },
     };
   }
 
@@ -50,7 +62,7 @@ export class SessionPool {
   }
 
   has(session: ClientSession): boolean {
-    return session.belongsTo(this.#deps);
+    return session.belongsTo(this.deps);
   }
 
   /**
@@ -67,7 +79,7 @@ export class SessionPool {
     try {
       return await this.#open(id, options, signal);
     } catch (error) {
-      if (this.#isOpen()) this.#run(this.#closeAbandoned(id));
+      if (this.#isOpen()) this.deps.background(this.#closeAbandoned(id));
       throw error;
     } finally {
       this.#opening--;
@@ -75,8 +87,9 @@ export class SessionPool {
   }
 
   async #open(idBytes: Uint8Array, options: CheckedSession, signal: AbortSignal | undefined): Promise<ClientSession> {
-    const { clock, calls, timeout, keepAlive } = this.#deps;
-    const { namespace, owner, ttl } = options;
+    const { clock, calls, timeout, keepAlive } = this.deps;
+    const { namespace, owner, grace = Math.floor(options.ttl / 2) } = options;
+    const ttl = Math.min(options.ttl + grace, MAX_TTL_MS);
     const deadline = clock.now() + timeout;
     for (;;) {
       const sentAt = clock.now();
@@ -85,9 +98,12 @@ export class SessionPool {
       const response = await calls.call(OPEN_SESSION, { session: idBytes, namespace, owner, ttl }, callOptions);
       if (signal?.aborted === true) throw new AbortedError('unknown', signal.reason);
       if (!this.#isOpen()) throw new ClosedError('the client', 'unknown');
+      this.hasReachedCluster = true;
+      const info = { idBytes, namespace, owner, ttl: response.ttl - grace, grace };
       // If the response took longer than the TTL, open the session again, which renews it.
-      if (new LeaseTime(sentAt, response.ttl).isOver(clock.now())) continue;
-      const session = new ClientSession({ idBytes, namespace, owner, ttl: response.ttl }, this.#deps, sentAt);
+      if (new LeaseTime(sentAt, info.ttl).isOver(clock.now())) continue;
+      const session = new ClientSession(info, this.deps, sentAt);
+      if (response.separateRequests) session.requests.confirmSeparate();
       this.#sessions.add(session);
       keepAlive.add(session, sentAt);
       return session;
@@ -95,12 +111,12 @@ export class SessionPool {
   }
 
   async #closeAbandoned(session: Uint8Array): Promise<void> {
-    const { calls, timeout } = this.#deps;
+    const { calls, timeout } = this.deps;
     await calls.call(CLOSE_SESSION, { session }, { timeout }).catch(() => undefined);
   }
 
   /** The client's own session for this namespace and time to live; opened if there is none. */
-  async shared(options: CheckedSession, signal: AbortSignal | undefined): Promise<ClientSession> {
+  async shared(options: CheckedSession): Promise<ClientSession> {
     const key = `${options.ttl} ${options.namespace}`;
     let session = this.#shared.get(key);
     if (session === undefined) {
@@ -113,18 +129,19 @@ export class SessionPool {
         else drop();
       }, drop);
     }
-    const opened = await raceAbort(session, signal);
+    const opened = await session;
     // After a process pause, only this clock check reveals that the session has expired.
-    return opened.check() ? opened : this.shared(options, signal);
+    return opened.check() ? opened : this.shared(options);
   }
 
   #drop(key: string, session: Promise<ClientSession> | undefined): void {
     if (this.#shared.get(key) === session) this.#shared.delete(key);
   }
 
-  #run(task: Promise<void>): void {
-    const done = task.finally(() => this.#background.delete(done));
-    this.#background.add(done);
+  /** The delay after a session could not be opened. All calls share it, so that they keep their order. */
+  pause(): Promise<void> {
+    const { clock, calls } = this.deps;
+    return (this.#pause ??= pause(clock, 2, calls.closed.signal).then(() => (this.#pause = undefined)));
   }
 
   /**
@@ -133,8 +150,9 @@ export class SessionPool {
    */
   async close(): Promise<void> {
     this.#isClosed = true;
-    const deadline = this.#deps.clock.now() + CLOSE_TIMEOUT;
     const pending = [...this.#sessions].filter((session) => session.end());
+    await Promise.all(this.#margins);
+    const deadline = this.deps.clock.now() + CLOSE_TIMEOUT;
     const closePending = async (): Promise<void> => {
       for (let next = pending.pop(); next !== undefined; next = pending.pop())
         if (!(await next.notifyClosed(CLOSE_TIMEOUT))) pending.length = 0;
@@ -145,7 +163,7 @@ export class SessionPool {
 
   /** Sessions that ended earlier may still be closing. They would keep their locks if the connection closed first. */
   async #waitForBackground(deadline: number): Promise<void> {
-    const { clock } = this.#deps;
+    const { clock } = this.deps;
     const remaining = deadline - clock.now();
     if (this.#background.size === 0 || remaining <= 0) return;
     await new Promise<void>((resolve) => {
@@ -156,4 +174,9 @@ export class SessionPool {
       });
     });
   }
+}
+
+function track(tasks: Set<Promise<void>>, task: Promise<void>): void {
+  tasks.add(task);
+  void task.then(() => tasks.delete(task));
 }

@@ -1,0 +1,41 @@
+import { raceAbort } from '@lolraft/raft-core/internal';
+import type { Hold } from './hold.js';
+import { isOutage, SessionExpiredError } from './lock-error.js';
+import { type AcquireOptions, checkWait } from './options.js';
+import type { ClientSession } from './sessions/client-session.js';
+import type { SessionPool } from './sessions/session-pool.js';
+import type { Want } from './wants.js';
+
+export interface Acquired {
+  readonly hold: Hold;
+  readonly session: ClientSession;
+}
+
+/**
+ * Requests a lock. If the client's own session ends during the wait, the request is queued again in a new one. A
+ * client that has never reached its cluster fails instead, because its addresses may be wrong.
+ * @param sessionOf gives a session that is alive, unless the caller has passed one.
+ */
+export async function acquire(
+  pool: SessionPool,
+  sessionOf: () => Promise<ClientSession>,
+  name: string,
+  want: Want,
+  options: AcquireOptions,
+): Promise<Acquired> {
+  checkWait(options);
+  const { clock, nextOrder } = pool.deps;
+  const { wait = Infinity, signal, atLeastFor = 0 } = options;
+  const request = { until: clock.now() + wait, signal, atLeastFor, order: nextOrder() };
+  for (;;) {
+    let session: ClientSession | undefined;
+    try {
+      session = await raceAbort(sessionOf(), signal);
+      return { session, hold: await session.requests.acquire(name, want, request) };
+    } catch (error) {
+      const mayRetry = options.session === undefined && pool.hasReachedCluster && clock.now() < request.until;
+      if (!mayRetry || !(error instanceof SessionExpiredError || isOutage(error))) throw error;
+      if (session === undefined) await raceAbort(pool.pause(), signal);
+    }
+  }
+}
