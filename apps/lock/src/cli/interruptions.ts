@@ -52,9 +52,7 @@ export class Interruptions implements Disposable {
       this.#controller.abort();
       return;
     }
-    // The terminal already delivers keyboard signals to the child.
-    if (this.#child.sharesTerminal && (signal === 'SIGINT' || signal === 'SIGQUIT')) return;
-    this.#child.signal(signal);
+    this.#child.signal(signal, signal === 'SIGINT' || signal === 'SIGQUIT');
   }
 
   [Symbol.dispose](): void {

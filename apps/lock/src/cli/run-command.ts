@@ -24,9 +24,9 @@ export const RUN_HELP = `
 The command gets LOL_LOCK_NAME and LOL_LOCK_TOKEN in its environment. The token grows with each holder. Whatever the command writes
 to should refuse a smaller token than it has seen: a paused command can go on writing after it has lost the lock.
 
-Signals are forwarded to the command. If the lock is lost, the command gets SIGTERM, and SIGKILL after the time of --grace. Without a
-terminal, all processes that it has started get them too. If lock itself gets SIGKILL, the command keeps running,
-and the lock is free after --ttl. A signal before the command starts cancels the wait.
+Signals are forwarded to the command. At SIGTERM, if the lock is lost, or if lock dies, the command and all processes that it has
+started get SIGTERM, and SIGKILL after the time of --grace. So do those that are left when another signal ends the command. The
+lock is released only after they have ended. A normal exit kills nothing. A signal before the command starts cancels the wait.
 
 Windows has no signals: the command and the processes below it are killed at once. Start a batch file with cmd /c.
 
@@ -42,7 +42,7 @@ Exit codes: that of the command, or 128 plus the number of the signal that ended
 export function addHoldOptions(command: Command): Command {
   return addClientOptions(command)
     .option('--ttl <time>', 'how long to hold it if this process stops responding: milliseconds, or as 30s', '10s')
-    .option('--grace <time>', 'time for the command to end by itself if the lock is lost', '5s')
+    .option('--grace <time>', 'time for the processes of the command to end, between SIGTERM and SIGKILL', '5s')
     .option('--wait <time>', 'longest time to wait (default: no limit)')
     .addOption(new Option('--try', 'do not wait').conflicts('wait'));
 }

@@ -35,7 +35,7 @@ export async function runHolding(run: RunHoldingOptions): Promise<number> {
   }
 }
 
-/** Runs the command, then releases the lock. Terminates the command if the lock is lost. @returns the exit code. */
+/** Runs the command, then releases the lock. Ends its processes if the lock is lost. @returns the exit code. */
 export async function runAndRelease(
   lock: Lock,
   { command, grace, options }: Pick<RunHoldingOptions, 'command' | 'grace' | 'options'>,
@@ -45,19 +45,28 @@ export async function runAndRelease(
   // Last check before the command starts: reading `token` throws if the lock is lost.
   const env = { LOL_LOCK_NAME: lock.name, LOL_LOCK_TOKEN: String(lock.token) };
   interruptions.signal.throwIfAborted();
-  const child = await Child.start(command, env, (warning) => {
-    printNote(options.json === true ? JSON.stringify({ warning }) : `lock: ${warning}`);
+  const child = await Child.start(command, {
+    env,
+    grace,
+    warn: (warning) => printNote(options.json === true ? JSON.stringify({ warning }) : `lock: ${warning}`),
   });
   interruptions.forwardTo(child);
-  const lost = new Promise<'lost'>((resolve) => onAbort(signal, () => resolve('lost')));
-  const end = await Promise.race([child.ended, lost]);
-  if (end === 'lost') {
-    report(signal.reason, options);
-    await child.terminate(grace);
-    return RUN_EXIT.lost;
+  const lost = new Promise<void>((resolve) => onAbort(signal, () => resolve()));
+  await Promise.race([child.ended, lost]);
+  // `isHeld` also notices a loss while this process was paused.
+  const isLost = !lock.isHeld;
+  try {
+    if (isLost) {
+      child.terminate();
+      report(signal.reason, options);
+    }
+  } finally {
+    // Both a release and the end of the session let the next holder begin, so both wait for this.
+    await child.finish();
   }
-  // This process may have been paused, and lost the lock without noticing yet.
-  if (!lock.isHeld) {
+  if (isLost) return RUN_EXIT.lost;
+  // The lock can also be lost during the grace.
+  if (signal.aborted) {
     report(signal.reason, options);
     return RUN_EXIT.lost;
   }
@@ -66,7 +75,7 @@ export async function runAndRelease(
     // If the release fails, the lock is freed when the session ends.
     if (!interruptions.signal.aborted) report(error, options);
   });
-  return end;
+  return child.ended;
 }
 
 function report(error: unknown, options: ClientOptions): void {

@@ -22,9 +22,10 @@ describe('the command of lock run on Windows', () => {
     using _ = imitateWindows();
     const warnings: string[] = [];
     const command = [process.execPath, '-e', 'setTimeout(() => {}, 60_000)'];
-    const child = await Child.start(command, {}, (warning) => warnings.push(warning));
+    const child = await Child.start(command, { env: {}, grace: 60_000, warn: (text) => warnings.push(text) });
     process.env = { ...env, SystemRoot: folder };
-    await child.terminate(60_000);
+    child.terminate();
+    await child.finish();
     expect(await child.ended).to.equal(137);
     return warnings;
   }
@@ -47,7 +48,9 @@ describe('the command of lock run on Windows', () => {
     using _ = imitateWindows();
     // Below a file, so that `spawn` throws on every platform.
     const batch = path.join(process.execPath, 'job.cmd');
-    const error = await Child.start([batch], {}, () => expect.fail()).catch((thrown: unknown) => thrown);
+    const error = await Child.start([batch], { env: {}, grace: 0, warn: () => expect.fail() }).catch(
+      (thrown: unknown) => thrown,
+    );
     expect(error).to.be.instanceOf(CommandError).with.property('message').that.includes('cmd /c');
   });
 });

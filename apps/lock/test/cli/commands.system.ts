@@ -136,6 +136,15 @@ describe('the command line', function () {
       await until(() => !isAlive(pid), 'what the command has started ends too');
     });
 
+    it('ends the descendants of the command if it is killed itself', async () => {
+      const script = 'trap "" TERM; sleep 1000 & echo ready; wait';
+      const program = start('run', '--grace', '200ms', 'killed', '--', 'sh', '-c', script);
+      await program.prints('ready');
+      program.kill('SIGKILL');
+      // The output is closed only when all processes that have inherited it have ended.
+      expect(await program.ended).to.deep.equal({ code: null, out: 'ready\n', err: '' });
+    });
+
     it('loses the lock while suspended, and terminates the command on resuming', async () => {
       // A busy machine must not lose the session before it is stopped.
       const program = start(

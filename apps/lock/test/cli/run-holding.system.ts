@@ -2,47 +2,13 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { type Lock, LockLostError } from '@lolraft/lock-client';
 import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 import { Interruptions } from '../../src/cli/interruptions.js';
 import { runAndRelease } from '../../src/cli/run-holding.js';
+import { FakeLock, OPTIONS } from './support/fake-lock.js';
 import { isAlive } from './support/programs.js';
-
-/** A lock that stays held until the test ends it. */
-class FakeLock implements Lock {
-  readonly name = 'fake';
-  readonly token = 41;
-  readonly #lost = new AbortController();
-  /** Simulates a process pause: the loss is detected only at the next check. */
-  wasPaused = false;
-  releases = 0;
-
-  get isHeld(): boolean {
-    if (this.wasPaused) this.lose();
-    return !this.#lost.signal.aborted;
-  }
-
-  get signal(): AbortSignal {
-    return this.#lost.signal;
-  }
-
-  lose(): void {
-    this.#lost.abort(new LockLostError(this.name, this.token, 'expired'));
-  }
-
-  release(): Promise<void> {
-    this.releases++;
-    return Promise.resolve();
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await this.release();
-  }
-}
-
-const OPTIONS = { endpoints: '', group: 'main', timeout: '1000', namespace: 'default' };
 
 describe('a command that runs while a lock is held', function () {
   this.timeout(300_000);
