@@ -19,6 +19,7 @@ export { firstKeyFrom, firstLeaseFrom, keysOf } from './shards/shard-keys.js';
 export { resultInSteps, resultOf } from './client/result-of.js';
 export { asKvsError } from './client/kvs-error.js';
 export { rangeOf, singleKey } from './client/keys.js';
+export { followKeys } from './mirror/follow-keys.js';
 export { eventCredit, WATCH_METHODS, WATCH_SERVICE } from './watch/protocol.js';
 export { WATCH_DESCRIPTORS } from './watch/descriptors.js';
 export { encodeEvent, encodeWatchResponse, type EncodedUpdate } from './watch/response-codec.js';

@@ -8,10 +8,17 @@ export {
   type ChangeOptions,
   type PutOptions,
   type TxnOutcome,
-  type WatchedKeys,
 } from './client/kvs-client.js';
 export type { GetOptions, RangeOptions } from './client/range-pages.js';
-export type { ListedKeys, PartResponse, PartStats, RangePage, ShardStats, WatchKeysOptions } from './client/types.js';
+export type {
+  ListedKeys,
+  PartResponse,
+  PartStats,
+  RangePage,
+  ShardStats,
+  WatchedKeys,
+  WatchKeysOptions,
+} from './client/types.js';
 export type { StoreCalls } from './client/store-calls.js';
 export type { ResultOf, StoreResponse } from './client/result-of.js';
 
@@ -26,6 +33,7 @@ export { compareKey, deleteKey, deleteKeys, getRange, getKey, putKey } from './c
 // Watches.
 export type { Watch } from './watch/watch.js';
 export type * from './watch/changes.js';
+export type { Mirror, MirrorOptions } from './mirror/mirror.js';
 export type { MovedKeys, WatchEnd } from './watch/response-codec.js';
 
 // Leases.

@@ -1,4 +1,4 @@
-import { InvalidArgumentError, type NodeStatus } from '@lolraft/raft-core';
+import { type Clock, ClosedError, InvalidArgumentError, type NodeStatus } from '@lolraft/raft-core';
 import {
   RaftClient,
   type Answer,
@@ -29,7 +29,8 @@ import { compareKey, deleteKey, deleteKeys, getKey, putKey } from './operations.
 import { resultOf } from './result-of.js';
 import { countKeys, type GetOptions, type RangeOptions, readPages } from './range-pages.js';
 import { StoreCalls } from './store-calls.js';
-import type { ListedKeys, ShardStats, WatchKeysOptions } from './types.js';
+import type { ListedKeys, ShardStats, WatchedKeys, WatchKeysOptions } from './types.js';
+import { Mirror, type MirrorOptions } from '../mirror/mirror.js';
 import { Router } from '../routing/router.js';
 import { Watch } from '../watch/watch.js';
 
@@ -48,9 +49,6 @@ export interface PutOptions extends ChangeOptions {
   /** Keep the key's current lease. The key must exist. */
   readonly keepLease?: boolean;
 }
-
-/** The keys to watch: one key, or a range. */
-export type WatchedKeys = Range | { readonly key: Bytes };
 
 /** The precondition of a swap: the key has this value, was last changed at this revision, or does not exist. */
 export type Expectation = { readonly value: Bytes } | { readonly modRevision: number } | 'absent';
@@ -85,6 +83,8 @@ export class KvsClient implements AsyncDisposable {
   /** The underlying Raft client, for status and addresses. */
   readonly raft: RaftClient;
   readonly #router: Router;
+  readonly #clock: Clock;
+  readonly #closed = new AbortController();
   /** Leases, for keys that expire when their owner stops renewing them. */
   readonly leases: Leases;
   /** The store's own commands and queries, for gateways that speak another protocol. */
@@ -94,6 +94,7 @@ export class KvsClient implements AsyncDisposable {
   constructor(options: RaftClientOptions) {
     const checked = checkedOptions(options);
     const { clock } = checked;
+    this.#clock = clock;
     const relay = new RelayTransport(checked);
     // Only hosts with shards relay, so the router enables it when it finds a map.
     relay.isEnabled = false;
@@ -186,8 +187,17 @@ export class KvsClient implements AsyncDisposable {
   }
 
   /**
-   * Reads the keys of a range at one revision, and watches them from exactly there: for a cache, say. If the changes
-   * are compacted before you read them (`CompactedError`), list the keys again.
+   * A local map of some keys that stays current. Resolves once it has their present values. As a watch does, it waits
+   * for an unavailable cluster without a limit.
+   */
+  async mirror(keys: WatchedKeys, options: MirrorOptions = {}): Promise<Mirror> {
+    warnOfUnknownOptions('KvsClient.mirror', options, { signal: true });
+    return Mirror.open(keys, options, { source: this, clock: this.#clock, closed: this.#closed.signal });
+  }
+
+  /**
+   * Reads the keys of a range at one revision, and watches them from exactly there. The changes may be compacted before
+   * you read them (`CompactedError`). For a cache in memory, use `mirror`, which then lists the keys again.
    */
   async listAndWatch(range: Range, options: Omit<WatchKeysOptions, 'fromRevision'> = {}): Promise<ListedKeys> {
     warnOfUnknownOptions('KvsClient.listAndWatch', options, LIST_AND_WATCH_OPTIONS);
@@ -276,8 +286,9 @@ export class KvsClient implements AsyncDisposable {
     return this.raft.watchStatus(endpoint, options);
   }
 
-  /** The leases that this client holds end with it. */
+  /** The leases that this client holds, its watches and its mirrors end with it. */
   async close(): Promise<void> {
+    this.#closed.abort(new ClosedError('the client'));
     this.#router.closeWatches();
     await this.leases.close();
     await Promise.all([this.raft.close(), this.calls.close()]);

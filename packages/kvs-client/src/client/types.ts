@@ -2,8 +2,12 @@ import type { KeyValue } from '../model/key-value.js';
 import type { KeyRange } from '../model/requests.js';
 import type { RangeResult, StatsResult } from '../model/responses.js';
 import type { Watch } from '../watch/watch.js';
+import type { Bytes, Range } from './keys.js';
 
 // Public options and results that the client shares with its routing.
+
+/** The keys to watch: one key, or a range. */
+export type WatchedKeys = Range | { readonly key: Bytes };
 
 export interface WatchKeysOptions {
   /** The first revision whose changes you want; with shards, only for keys of one shard. Default: from now on. */
