@@ -54,9 +54,19 @@ describe('the manual of kvs', function () {
     expect(await project.run(blockOf('Let keys expire') + OTHER_COMMANDS)).to.match(/^hi$/m);
   });
 
-  it('watches the key of a lease from TypeScript', async () => {
+  it('mirrors the key of a lease from TypeScript', async () => {
     await save('worker.mts', blockOf('Use it from TypeScript', 'ts'));
     await project.run(blockOf('Use it from TypeScript'));
+  });
+
+  it('learns of a change of a mirror', async () => {
+    await save('config.mts', blockOf('Mirrors', 'ts', 'docs/reference/kvs.md'));
+    await project.run(blockOf('Mirrors', 'sh', 'docs/reference/kvs.md'));
+  });
+
+  it('runs a command for the present keys', async () => {
+    await project.run('kvs put jobs/1 new');
+    await project.run(`${blockOf('Watch keys').trim()} # prints "jobs/1", keeps running`);
   });
 
   it('writes and lists keys with curl', async () => {

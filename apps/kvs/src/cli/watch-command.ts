@@ -1,7 +1,8 @@
 import { EXIT } from '@lolraft/cli';
 import { wholeNumber } from '@lolraft/cli/internal';
-import type { Change, WatchedKeys } from '@lolraft/kvs-client';
-import { InvalidArgumentError } from '@lolraft/raft-core';
+import type { Change, KvsClient, WatchedKeys } from '@lolraft/kvs-client';
+import { followKeys } from '@lolraft/kvs-client/internal';
+import { InvalidArgumentError, systemClock } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import { changeView } from '../api/json/views.js';
 import { runForChange } from './change-command.js';
@@ -16,6 +17,9 @@ input, unchanged; with --json, the change as JSON. Its environment has LOL_WATCH
 LOL_WATCH_KEY, LOL_WATCH_VALUE and, with --prev, LOL_WATCH_PREVIOUS. Binary or oversized data is left out
 there. If the command fails, the watch ends with exit code 1, and shows how to resume.
 
+With --initial, each present key comes first, as a put. If later changes are compacted before they are read, the watch
+continues with the difference to the present keys. For that, it keeps all watched values in memory. To resume, run it again.
+
 A store with shards has no revision in common: there, a watch begins from now on.
 `;
 
@@ -23,6 +27,7 @@ interface WatchFlags extends ClientOptions {
   readonly to?: string;
   readonly prefix?: string;
   readonly fromRevision?: string;
+  readonly initial?: true;
   readonly prev?: true;
   readonly only?: 'puts' | 'deletions';
   readonly exec?: string;
@@ -49,12 +54,21 @@ function lineOf(change: Change, hasPrevious: boolean, encoding: Encoding): Uint8
   return parts;
 }
 
+/** The present keys as puts, and then their changes. */
+async function* withInitial(client: KvsClient, keys: WatchedKeys, { prev, only }: WatchFlags): AsyncGenerator<Change> {
+  for await (const changes of followKeys(client, keys, { clock: systemClock() }))
+    for (const change of changes)
+      if (only === undefined || (only === 'puts') === (change.type === 'put'))
+        yield prev === true ? change : { ...change, prevKv: undefined };
+}
+
 export function watchCommand(): Command {
   return addClientOptions(new Command('watch').description('print changes of keys as they are made'))
     .argument('[key]', 'the key; without it, all keys')
     .option('--to <key>', 'watch all keys from the first one up to this one')
     .option('--prefix <prefix>', 'watch all keys with this prefix')
     .option('--from-revision <n>', 'begin with the changes of this revision (default: those from now on)')
+    .addOption(new Option('--initial', 'begin with the present values').conflicts('fromRevision'))
     .option('--prev', 'also print the previous value, in a last column')
     .addOption(new Option('--only <kind>', 'only changes of this kind').choices(['puts', 'deletions']))
     .option('--exec <command>', 'run this shell command for each change, and print nothing')
@@ -63,14 +77,18 @@ export function watchCommand(): Command {
       await withClient(options, async (client) => {
         const encoding = encodingOf(options);
         const { fromRevision, prev = false, only, exec, json = false } = options;
-        const watch = client.watch(keysOf(key, options, encoding), {
-          prevKv: prev,
-          ...(fromRevision !== undefined && { fromRevision: wholeNumber(fromRevision, 'from-revision') }),
-          ...(only !== undefined && { only }),
-        });
-        for await (const change of watch) {
+        const keys = keysOf(key, options, encoding);
+        const watch =
+          options.initial === true
+            ? undefined
+            : client.watch(keys, {
+                prevKv: prev,
+                ...(fromRevision !== undefined && { fromRevision: wholeNumber(fromRevision, 'from-revision') }),
+                ...(only !== undefined && { only }),
+              });
+        for await (const change of watch ?? withInitial(client, keys, options)) {
           const view = json ? JSON.stringify(changeView(change, (bytes) => jsonBytes(bytes, encoding))) : undefined;
-          if (exec !== undefined) await runForChange(exec, change, view, encoding, watch.revision !== undefined);
+          if (exec !== undefined) await runForChange(exec, change, view, encoding, watch?.revision !== undefined);
           else await printBytes(...(view === undefined ? lineOf(change, prev, encoding) : [Buffer.from(view)]));
         }
         return EXIT.ok;

@@ -80,6 +80,36 @@ describe('kvs watch', function () {
     expect(err).to.include('ended with exit code 7').and.include('--from-revision 3');
   });
 
+  it('begins with the present values, also for one key, as JSON and with a command', async () => {
+    const all = 'put\tjobs/2\t\0\xff\nput\tother\tx\n';
+    expect((await watch(['--initial'], all.length)).out).to.equal(all);
+    const json = await watch(['other', '--initial', '--json', '--exec', 'cat'], 50);
+    expect(JSON.parse(json.out)).to.include({ type: 'put', revision: 4, key: 'other', value: 'x' });
+    // The revision of a present value is no point at which a watch could resume.
+    const { err, code } = await watch(['--initial', '--exec', 'exit 7'], Infinity);
+    expect(code).to.equal(1);
+    expect(err).to.include('exit code 7').and.not.include('--from-revision');
+    expect((await kvs(['watch', '--initial', '--from-revision', '2'])).code).to.equal(2);
+    expect((await kvs(['watch', '', '--initial'])).code).to.equal(2);
+  });
+
+  it('has no gap or repeat between the present value and the changes', async () => {
+    let count = 0;
+    await client.put('count', '0');
+    await client.put('count2', 'not watched');
+    const child = served.spawn(['watch', 'count', '--initial', '--prev']);
+    const closed = once(child, 'close');
+    let out = '';
+    child.stdout.on('data', (chunk: Buffer) => (out += chunk.toString()));
+    while (out.split('\n').length < 20 && child.exitCode === null) await client.put('count', String(++count));
+    await until(() => out.includes(`\t${count}\t`) && out.endsWith('\n'), 'the last change');
+    child.kill();
+    await closed;
+    const first = Number(out.split('\t')[2]);
+    const changes = Array.from({ length: count - first }, (_, i) => `put\tcount\t${first + i + 1}\t${first + i}\n`);
+    expect(out).to.equal(`put\tcount\t${first}\t\n${changes.join('')}`);
+  });
+
   it('rejects invalid keys and a compacted revision', async () => {
     expect((await kvs(['watch', 'k', '--prefix', 'j'])).code).to.equal(2);
     expect((await kvs(['watch', '--to', 'j'])).code).to.equal(2);
