@@ -47,12 +47,17 @@ describe('the opening of a page', function () {
         await project.follow(page);
       });
 
-    it('docs/etcd.md serves etcdctl', async function () {
+    it('docs/etcd.md serves etcdctl, whose locks have rising tokens', async function () {
       if (spawnSync('etcdctl', ['version']).error !== undefined) {
         console.log('      skipped: etcdctl must be installed');
         this.skip();
       }
       expect(await project.follow('docs/etcd.md')).to.include('OK\ngreeting\nhello\n');
+      const lock = blocksOf('docs/etcd.md').filter(({ text }) => text.includes(' lock '));
+      const tokenOf = async (): Promise<number> =>
+        Number(/^token (\d+)$/m.exec(await project.follow('docs/etcd.md', lock))?.[1]);
+      const first = await tokenOf();
+      expect(await tokenOf()).to.be.above(first);
     });
   });
 
