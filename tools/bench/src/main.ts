@@ -12,6 +12,7 @@ import { goals } from './modes/goals.js';
 import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
 import { links } from './modes/links.js';
+import { lock } from './modes/lock.js';
 import { migrations } from './modes/migrations.js';
 import { overview } from './modes/overview.js';
 import { profile } from './modes/profile.js';
@@ -57,6 +58,7 @@ async function main(): Promise<void> {
     else if (options.watchers !== undefined) await watchers(options, options.watchers);
     else if (options.repair !== undefined || options.split !== undefined) await shards(options);
     else if (options.goClient) await goClient(options);
+    else if (options.lock !== undefined) await lock(available(options), options, options.lock);
     else if (options.goals !== undefined) await goals(options, options.goals);
     else if (options.links !== undefined) await links(options, options.links);
     else if (options.writes !== undefined) await writes(options, options.writes);

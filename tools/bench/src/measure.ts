@@ -4,19 +4,11 @@ import { agreedLeader, type Cluster, type ClusterNode } from './cluster/cluster.
 import { BenchError, failureText } from './errors.js';
 import { profilingFlags } from './profile/flags.js';
 import type { TimeWindow } from './profile/window.js';
-import { machineBusy, processUsage, type ProcessUsage } from './cluster/usage.js';
+import { machineBusy, processUsage, type ProcessUsage, type ResourceUse } from './cluster/usage.js';
 import type { LatencySummary } from './load/latencies.js';
 import type { Workload } from './load/workload.js';
 import type { TargetName } from './options.js';
 import type { Job, WorkerMessage } from './worker/job.js';
-
-/** One process's resource use in a window. A field is undefined if the system does not report it. */
-export interface ResourceUse {
-  /** Seconds of CPU. */
-  readonly cpu: number | undefined;
-  /** Bytes of resident memory at the end. */
-  readonly rss: number | undefined;
-}
 
 /** One window of load on one cluster. */
 export interface Measurement {
@@ -52,6 +44,7 @@ export const CONNECTIONS: Readonly<Record<TargetName, number>> = {
   app: 1,
   sqlite: 1,
   baseline: 1,
+  lock: 1,
   'kvs-api': 8,
   etcd: 8,
 };
@@ -98,7 +91,8 @@ export async function measure(
     const [from, to] = [before.get(node), after.get(node)];
     return { cpu: from && to && to.cpu - from.cpu, rss: to?.rss };
   };
-  const own = [leader, ...followers].map((node) => used(node).cpu ?? 0).reduce((a, b) => a + b, cpu);
+  const client = result.client ?? { cpu, rss };
+  const own = [leader, ...followers].map((node) => used(node).cpu ?? 0).reduce((a, b) => a + b, client.cpu ?? 0);
   const [from, to] = busy;
   return {
     target: cluster.target,
@@ -111,7 +105,7 @@ export async function measure(
     errors: result.errors,
     leader: used(leader),
     followers: followers.map(used),
-    client: { cpu, rss },
+    client,
     others:
       from === undefined || to === undefined ? undefined : Math.max(0, ((to - from - own) * 1000) / result.elapsed),
   };

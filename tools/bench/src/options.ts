@@ -4,9 +4,10 @@ export type StorageName = 'rocksdb' | 'wal' | 'memory';
 
 /**
  * `kvs-api` is kvs through etcd's API, with the same client as etcd. `app` is a declared app under `start`, and
- * `sqlite` is that app with its state in SQLite. `baseline` only appends its commands to a file.
+ * `sqlite` is that app with its state in SQLite. `baseline` only appends its commands to a file. `lock` is the lock
+ * service.
  */
-export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'sqlite' | 'baseline' | 'etcd';
+export type TargetName = 'kvs' | 'kvs-api' | 'app' | 'sqlite' | 'baseline' | 'lock' | 'etcd';
 export type ReadLevel = 'linearizable' | 'local';
 
 const WRITES_PARTS = ['footprint', 'rates', 'sqlite-rate', 'sqlite-size', 'sqlite-restore', 'baselines'] as const;
@@ -40,6 +41,16 @@ const LINKS_PARTS = ['log', 'snapshot', 'large-write', 'slow-call', 'first-write
 export type LinksPart = (typeof LINKS_PARTS)[number];
 const LINK_SIDES = ['ws', 'grpc', 'etcd'] as const;
 export type LinkSide = (typeof LINK_SIDES)[number];
+
+const LOCK_PARTS = ['free', 'waiters', 'sessions'] as const;
+export type LockPart = (typeof LOCK_PARTS)[number];
+
+/** A load of locks instead of puts and gets. */
+export interface LockLoad {
+  readonly part: LockPart;
+  /** The compiled client of etcd, if etcd is measured. */
+  readonly etcdProgram: string | undefined;
+}
 
 export const DEFAULT_PROFILE_FOLDER = 'bench-profile';
 const MIGRATION_ROWS = 200_000;
@@ -111,6 +122,10 @@ export interface BenchOptions {
   readonly split: number | undefined;
   /** Measure kvs and etcd with etcd's own client for Go. */
   readonly goClient: boolean;
+  /** If set, measures these uses of the lock service, beside etcd's mutex. */
+  readonly lock: readonly LockPart[] | undefined;
+  /** The one of those that runs now. No flag sets it. */
+  readonly lockLoad?: LockLoad;
   /** Measure everything once, loads, outages, memory and commands, and show one table. */
   readonly overview: boolean;
   /** If set, measures these costs of writes, as ratios to etcd. */
@@ -143,14 +158,14 @@ export const USAGE = `npm run bench -- [options]
   --reads SHARE              share of reads, 0 to 1 (0)
   --read-level LEVEL         linearizable or local (linearizable); local reads of etcd are its "serializable" ones
   --duration SECONDS         length of the measurement (10); with --writes 3
-  --warmup SECONDS           load before it (2; with --app, --module or --writes 15, with --goals 25)
+  --warmup SECONDS           load before it (2; with --app, --module, --lock or --writes 15, with --goals 25)
   --clients N                connections of the client (kvs 1, etcd 8)
-  --rounds N                 repetitions; targets alternate within each (2); with --goals or --links 3, --archive-days 9
+  --rounds N                 rounds, in which targets alternate (2); with --goals, --links or --lock 3, --archive-days 9
   --snapshots N              with --goals, --writes or --archive-days: adds rounds until lol has taken N snapshots (1)
   --keys N                   different keys (10000)
   --data DIR                 where the servers keep their data (a folder for temporary files)
   --json                     results as one JSON document
-  --profile [DIR]            writes a flame graph and CPU profiles of kvs, --app, --module or --core (bench-profile)
+  --profile [DIR]            a flame graph and CPU profiles of kvs, --app, --module, --lock or --core (bench-profile)
   --module FILE              your own app: FILE exports app and request (docs/profiling.md); 64 calls outstanding
   --flame FILE...            measures nothing: draws these .cpuprofile files as a flame graph
   --core                     raft-core alone: three nodes in this process, over memory
@@ -169,6 +184,7 @@ export const USAGE = `npm run bench -- [options]
   --migrations [ROWS]        how long migrations pause commands and queries, with ROWS in SQLite (${MIGRATION_ROWS})
   --archive-days DAYS        continuous backup after DAYS of steady writes: objects, requests, blocks, write rate
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
+  --lock [PARTS]             the lock service and etcd's mutex: all, or a list of ${LOCK_PARTS.join(', ')}
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
   --goals PARTS              ratios: all, or a list of these:
     ${GOALS_PARTS.slice(0, 9).join(', ')},
@@ -217,6 +233,7 @@ const OPTIONS = {
   'archive-days': { type: 'string' },
   migrations: { type: 'string' },
   'go-client': { type: 'boolean' },
+  lock: { type: 'string' },
   overview: { type: 'boolean' },
   goals: { type: 'string' },
   against: { type: 'string' },
@@ -249,6 +266,7 @@ const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   'archive-days': ['snapshots', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   goals: ['snapshots', 'against', 'duration', 'warmup', 'rounds', 'data', 'json'],
   migrations: ['rounds', 'data', 'json'],
+  lock: ['target', 'profile', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
   links: ['sides', 'rounds', 'data', 'json'],
   writes: ['snapshots', 'sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
@@ -264,6 +282,7 @@ function checkCombination(names: readonly string[]): void {
 const IMPLIED: Readonly<Record<string, string>> = {
   '--profile': '',
   '--links': 'all',
+  '--lock': 'all',
   '--migrations': String(MIGRATION_ROWS),
 };
 
@@ -294,10 +313,15 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   if (values.sides !== undefined && links === undefined) throw new UsageError('--sides needs --links');
   if (values.snapshots !== undefined && (goals ?? writes ?? days) === undefined)
     throw new UsageError('--snapshots needs --goals, --writes or --archive-days');
+  const lock = values.lock === undefined ? undefined : partsOf('--lock', values.lock, LOCK_PARTS);
+  if (lock !== undefined && values.target === 'api') throw new UsageError('--target api does not work with --lock');
+  const lol = lock !== undefined ? 'lock' : isApp ? 'app' : 'kvs';
+  const concurrency =
+    lock !== undefined ? '1,256' : hasModule || days !== undefined ? '64' : isApp ? '64,256' : '1,16,64,256';
   const duration = writes === undefined ? 10 : 3;
-  const rounds = (goals ?? links) !== undefined ? 3 : days === undefined ? 2 : 9;
+  const rounds = (goals ?? links ?? lock) !== undefined ? 3 : days === undefined ? 2 : 9;
   // `start` sets no flags of V8, unlike kvs, so V8 takes longer to optimize its code.
-  const warmup = goals !== undefined ? 25 : isApp || writes !== undefined ? 15 : 2;
+  const warmup = goals !== undefined ? 25 : isApp || (writes ?? lock) !== undefined ? 15 : 2;
   if (values['sqlite-mb'] !== undefined && writes?.some((part) => /^sqlite-(size|restore)$/.test(part)) !== true)
     throw new UsageError('--sqlite-mb needs --writes sqlite-size or sqlite-restore');
   if (values['sqlite-bundle'] === true && writes === undefined) throw new UsageError('--sqlite-bundle needs --writes');
@@ -308,10 +332,8 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const number = (name: string, text: string | undefined, fallback: number, range: Range): number =>
     text === undefined ? fallback : numberIn(`--${name}`, text, range);
   return {
-    targets: targetsOf(values.target ?? (hasModule ? 'kvs' : 'both')).map((name) =>
-      isApp && name === 'kvs' ? 'app' : name,
-    ),
-    concurrency: (values.concurrency ?? (hasModule || days !== undefined ? '64' : isApp ? '64,256' : '1,16,64,256'))
+    targets: targetsOf(values.target ?? (hasModule ? 'kvs' : 'both')).map((name) => (name === 'kvs' ? lol : name)),
+    concurrency: (values.concurrency ?? concurrency)
       .split(',')
       .map((text) => numberIn('--concurrency', text, { min: 1, max: 100_000, whole: true })),
     valueBytes: number('value-size', values['value-size'], 256, { min: 0, max: 1024 * 1024, whole: true }),
@@ -378,6 +400,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
       values.split === undefined ? undefined : numberIn('--split', values.split, { min: 1, max: 1_000, whole: true }),
     archiveDays: days === undefined ? undefined : numberIn('--archive-days', days, { min: 1, max: 365, whole: true }),
     goClient: values['go-client'] === true,
+    lock,
     overview: values.overview === true,
     writes,
     goals,

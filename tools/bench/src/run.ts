@@ -1,7 +1,7 @@
 import { startApp } from './app/app-cluster.js';
 import type { Cluster } from './cluster/cluster.js';
 import { startEtcd } from './etcd/etcd-cluster.js';
-import { startKvs, startKvsApi } from './kvs/kvs-cluster.js';
+import { startKvs, startKvsApi, startLock } from './kvs/kvs-cluster.js';
 import type { Workload } from './load/workload.js';
 import { measure, type Measurement } from './measure.js';
 import type { BenchOptions, TargetName } from './options.js';
@@ -10,6 +10,7 @@ export function startTarget(target: TargetName, options: BenchOptions): Promise<
   if (target === 'etcd') return startEtcd(options.data);
   const unprofiled = { ...options, profile: undefined };
   if (target === 'app' || target === 'sqlite' || target === 'baseline') return startApp(unprofiled, target);
+  if (target === 'lock') return startLock(unprofiled);
   return target === 'kvs' ? startKvs(unprofiled) : startKvsApi(unprofiled);
 }
 
@@ -22,6 +23,7 @@ export function workloadOf(options: BenchOptions, concurrency: number): Workload
     keys: options.keys,
     warmup: options.warmup * 1000,
     duration: options.duration * 1000,
+    lockLoad: options.lockLoad,
   };
 }
 

@@ -45,6 +45,12 @@ describe('options', () => {
     expect(() => parse('--against', 'main')).to.throw(UsageError, 'needs --goals');
   });
 
+  it('select the lock service instead of kvs', () => {
+    const lock = ['free', 'waiters', 'sessions'];
+    expect(parse('--lock')).to.deep.include({ lock, targets: ['lock', 'etcd'], concurrency: [1, 256] });
+    expect(() => parse('--lock', '--target', 'api')).to.throw(UsageError, 'does not work with --lock');
+  });
+
   it('set the number of leadership transfers', () => {
     expect(parse().handover).to.equal(undefined);
     expect(parse('--handover', '20').handover).to.equal(20);

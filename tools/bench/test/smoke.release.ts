@@ -1,10 +1,13 @@
+import { spawnSync } from 'node:child_process';
+import { makeDataFolder } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { startApp } from '../src/app/app-cluster.js';
 import { agreedLeader, type Cluster } from '../src/cluster/cluster.js';
 import { etcdVersion, startEtcd } from '../src/etcd/etcd-cluster.js';
 import { handOver } from '../src/handover/hand-over.js';
-import { startKvs } from '../src/kvs/kvs-cluster.js';
+import { startKvs, startLock } from '../src/kvs/kvs-cluster.js';
 import type { Workload } from '../src/load/workload.js';
+import { compileMutex } from '../src/lock/etcd-mutex.js';
 import { measure } from '../src/measure.js';
 import { failOver } from '../src/outage/fail-over.js';
 import { killLeader, restartAll } from '../src/outage/outage.js';
@@ -37,15 +40,20 @@ function isAlive(pid: number): boolean {
   }
 }
 
-async function smoke(cluster: Cluster): Promise<void> {
+async function smoke(cluster: Cluster, workload = WORKLOAD): Promise<void> {
   const leader = await agreedLeader(cluster);
   expect(cluster.nodes).to.include(leader).and.to.have.length(3);
-  const measurement = await measure(cluster, WORKLOAD, undefined);
+  const measurement = await measure(cluster, workload, undefined);
   expect(measurement.errors).to.deep.equal({});
   expect(measurement.operations).to.be.greaterThan(0);
   expect(measurement.latency.p50).to.be.greaterThan(0);
   expect(measurement.client.cpu).to.be.greaterThan(0);
   expect(measurement.followers).to.have.length(2);
+}
+
+async function smokeLocks(cluster: Cluster, etcdProgram?: string): Promise<void> {
+  for (const part of ['free', 'waiters', 'sessions'] as const)
+    await smoke(cluster, { ...WORKLOAD, duration: 1_000, lockLoad: { part, etcdProgram } });
 }
 
 describe('a short run', function () {
@@ -82,5 +90,20 @@ describe('a short run', function () {
   it('measures etcd, if it is installed', async function () {
     if (etcdVersion() === undefined) this.skip();
     await withCluster(startEtcd(undefined), smoke);
+  });
+
+  it('measures the lock service', () =>
+    withCluster(startLock({ data: undefined, profile: undefined, storage: 'wal' }), smokeLocks));
+
+  it("measures etcd's mutex, if etcd and Go are installed", async function () {
+    if (etcdVersion() === undefined || spawnSync('go', ['version']).status !== 0) this.skip();
+    this.timeout(600_000);
+    const folder = makeDataFolder(undefined, 'mutex');
+    try {
+      const program = await compileMutex(folder.path);
+      await withCluster(startEtcd(undefined), (cluster) => smokeLocks(cluster, program));
+    } finally {
+      folder.remove();
+    }
   });
 });

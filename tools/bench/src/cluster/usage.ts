@@ -8,6 +8,14 @@ export interface ProcessUsage {
   readonly rss: number;
 }
 
+/** One process's resource use in a window. A field is undefined if the system does not report it. */
+export interface ResourceUse {
+  /** Seconds of CPU. */
+  readonly cpu: number | undefined;
+  /** Bytes of resident memory at the end. */
+  readonly rss: number | undefined;
+}
+
 /** The tick rate of /proc (`USER_HZ`). It is the same on every architecture that Node runs on. */
 export const TICKS_PER_SECOND = 100;
 

@@ -14,6 +14,7 @@ import { countSnapshots } from './count-snapshots.js';
 const IDS = ['n1', 'n2', 'n3'];
 /** The command, as npm links it. */
 export const KVS = fileURLToPath(new URL('../../bin/kvs.cjs', import.meta.resolve('@lolraft/kvs')));
+const LOCK = fileURLToPath(new URL('../../bin/lock.cjs', import.meta.resolve('@lolraft/lock')));
 const LONG_TURNS = new URL('../outage/long-turns.js', import.meta.url).href;
 
 export interface KvsClusterOptions {
@@ -42,6 +43,11 @@ export function profileFile(folder: string, id: string): string {
 /** Three processes of `kvs serve` at its default settings. */
 export async function startKvs(options: KvsClusterOptions, transport?: ClientTransport): Promise<KvsCluster> {
   return new KvsCluster((await startServers(options)).servers, 'kvs', transport);
+}
+
+/** Three processes of `lock serve`, which has the flags of `kvs serve`. */
+export async function startLock(options: KvsClusterOptions): Promise<KvsCluster> {
+  return new KvsCluster((await startServers({ ...options, kvs: LOCK })).servers, 'lock');
 }
 
 /** Like `startKvs`, but clients use etcd's API. */
@@ -91,9 +97,9 @@ async function startServers(
   return { servers, members };
 }
 
-/** Nodes of lol: of kvs, of a declared app, or of the baseline. */
+/** Nodes of lol: of kvs, of the lock service, of a declared app, or of the baseline. */
 export class KvsCluster extends ServerCluster<ClientConnection> {
-  readonly target: 'kvs' | 'app' | 'sqlite' | 'baseline';
+  readonly target: 'kvs' | 'app' | 'sqlite' | 'baseline' | 'lock';
   readonly #transport: ClientTransport;
 
   constructor(

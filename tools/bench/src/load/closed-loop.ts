@@ -1,6 +1,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorMessage } from '@lolraft/raft-core/internal';
 import { ends } from '@lolraft/tool-process-kit';
+import type { ResourceUse } from '../cluster/usage.js';
 import type { BenchClient } from './client.js';
 import type { ReadLevel } from '../options.js';
 import { Latencies, type LatencySummary } from './latencies.js';
@@ -13,6 +14,8 @@ export interface LoadResult {
   readonly latency: LatencySummary;
   /** Failed calls by their message; they are not among `operations`. */
   readonly errors: Readonly<Record<string, number>>;
+  /** Set if the client was another process than the caller's. */
+  readonly client?: ResourceUse;
 }
 
 /** Notified at the start and end of the measured window, so that each process's CPU time can be sampled. */
@@ -24,7 +27,7 @@ export interface WindowListener {
 /** So that calls that fail at once do not become a busy loop. */
 const PAUSE_AFTER_ERROR_MS = 20;
 const PRELOAD_CONCURRENCY = 64;
-const WARMUP_CONCURRENCY = 64;
+export const WARMUP_CONCURRENCY = 64;
 const SETTLE_MS = 500;
 
 /** Puts every key once, so that reads find something. */

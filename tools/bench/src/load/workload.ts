@@ -1,4 +1,4 @@
-import type { ReadLevel } from '../options.js';
+import type { LockLoad, ReadLevel } from '../options.js';
 
 /** The load to put on a cluster. Plain data, because it is sent to the load generator's process. */
 export interface Workload {
@@ -12,6 +12,7 @@ export interface Workload {
   readonly warmup: number;
   /** Milliseconds. */
   readonly duration: number;
+  readonly lockLoad?: LockLoad | undefined;
 }
 
 const POOL_BYTES = 1024 * 1024;

@@ -6,7 +6,7 @@ import { agreedLeader } from '../cluster/cluster.js';
 import { processGraph } from '../flame/call-tree.js';
 import type { ProcessGraph, Run } from '../flame/model.js';
 import { writeFlamePage } from '../flame/write-page.js';
-import { profileFile, startKvs } from '../kvs/kvs-cluster.js';
+import { profileFile, startKvs, startLock } from '../kvs/kvs-cluster.js';
 import { measure, type Measurement } from '../measure.js';
 import type { BenchOptions } from '../options.js';
 import { makeProfileFolder, readProfile } from '../profile/files.js';
@@ -43,7 +43,7 @@ export async function profile(folder: string, options: BenchOptions): Promise<vo
     printText(`${profileReport(`leader with ${concurrency} outstanding`, savedFile(leader))}\n`);
   }
   print((options.json ? asJson : asText)({ ...options, rounds: 1 }, on, measurements));
-  const title = options.module ?? (options.targets.includes('app') ? 'a declared app' : 'kvs');
+  const title = options.module ?? (options.targets.includes('app') ? 'a declared app' : options.lock ? 'lock' : 'kvs');
   printText(`\nFlame graph: ${await writeFlamePage(folder, { title, runs })}`);
 }
 
@@ -56,7 +56,8 @@ interface Recording {
 }
 
 async function record(folder: string, options: BenchOptions, concurrency: number): Promise<Recording> {
-  const cluster = await (options.targets.includes('app') ? startApp : startKvs)({ ...options, profile: folder });
+  const start = options.targets.includes('app') ? startApp : options.lock ? startLock : startKvs;
+  const cluster = await start({ ...options, profile: folder });
   try {
     const first = await agreedLeader(cluster);
     const client = path.join(folder, 'client.cpuprofile');

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpus, loadavg, totalmem } from 'node:os';
 import type { Measurement } from '../measure.js';
-import type { BenchOptions } from '../options.js';
+import type { BenchOptions, LockPart } from '../options.js';
 import { ratios, summarize, type Ratio, type Summary } from './summary.js';
 import { significant, table } from './table.js';
 
@@ -65,8 +65,16 @@ export function loadSummary(m: Pick<Measurement, 'concurrency' | 'throughput' | 
   );
 }
 
-function workloadLine({ reads, readLevel, valueBytes, duration, rounds, storage, module }: BenchOptions): string {
+const LOCK_LOADS: Readonly<Record<LockPart, string>> = {
+  free: 'free locks, acquired and released',
+  waiters: "handovers of one lock, with lol's waiters in their client's own session",
+  sessions: 'handovers of one lock, with a session for each waiter',
+};
+
+function workloadLine(options: BenchOptions): string {
+  const { reads, readLevel, valueBytes, duration, rounds, storage, module, lockLoad } = options;
   const setting = `three nodes and the client on this machine; ${rounds} x ${duration} s each`;
+  if (lockLoad !== undefined) return `${LOCK_LOADS[lockLoad.part]}, ${setting}`;
   if (module !== undefined) return `requests of ${module}, ${setting}`;
   const what =
     reads === 0

@@ -1,5 +1,6 @@
+import type { ResourceUse } from '../cluster/usage.js';
 import type { LatencySummary } from '../load/latencies.js';
-import type { Measurement, ResourceUse } from '../measure.js';
+import type { Measurement } from '../measure.js';
 import type { TargetName } from '../options.js';
 
 /** The rounds of one target at one concurrency, as their medians. */
@@ -21,7 +22,7 @@ export interface Summary {
 
 /** kvs relative to etcd: the median ratio of windows that were measured back to back. */
 export interface Ratio {
-  readonly target: 'kvs' | 'app';
+  readonly target: 'kvs' | 'app' | 'lock';
   readonly concurrency: number;
   /** Above 1: kvs does more. */
   readonly throughput: number;
@@ -103,7 +104,7 @@ export function ratios(measurements: readonly Measurement[]): Ratio[] {
     if (pairs.length === 0) continue;
     const of = (value: (m: Measurement) => number): number => median(pairs.map(([a, b]) => value(a) / value(b)));
     result.push({
-      target: kvs[0]?.target === 'app' ? 'app' : 'kvs',
+      target: kvs[0]?.target === 'app' || kvs[0]?.target === 'lock' ? kvs[0].target : 'kvs',
       concurrency,
       throughput: of((m) => m.throughput),
       p50: of((m) => m.latency.p50),

@@ -1,6 +1,7 @@
 // The load generator. It runs in a separate process, so that its CPU time can be measured.
 import { failureText } from '../errors.js';
 import { closedLoop, type LoadResult, type WindowListener } from '../load/closed-loop.js';
+import { etcdMutexLoad } from '../lock/etcd-mutex.js';
 import { runModuleLoad } from '../module/module-load.js';
 import { monotonicTime } from '../profile/window.js';
 import type { Job, WorkerMessage } from './job.js';
@@ -18,7 +19,10 @@ function cpuSeconds(): number {
 
 async function load(job: Job, listener: WindowListener): Promise<LoadResult> {
   if (job.compiled !== undefined) return runModuleLoad(job.compiled, job.addresses, job.workload, listener);
+  const program = job.workload.lockLoad?.etcdProgram;
+  if (job.target === 'etcd' && program !== undefined) return etcdMutexLoad(program, job, listener);
   // Imported here, so that the client of a user's app loads only the user's copy of lolraft.
+  if (job.target === 'lock') return (await import('../lock/lock-load.js')).lockLoad(job, listener);
   const { openClient } = await import('../load/open-client.js');
   const client = await openClient(job.target, job.addresses, job.connections);
   try {
