@@ -22,7 +22,7 @@ export async function runHolding(run: RunHoldingOptions): Promise<number> {
   const json = run.options.json === true;
   using interruptions = new Interruptions();
   try {
-    await using client = clientOf(run.options, { ttl: run.ttl });
+    await using client = clientOf(run.options, { ttl: run.ttl, grace: run.grace });
     const lock = await run.acquire(client, interruptions.signal);
     return await runAndRelease(lock, run, interruptions);
   } catch (error) {
@@ -64,10 +64,11 @@ export async function runAndRelease(
     // Both a release and the end of the session let the next holder begin, so both wait for this.
     await child.finish();
   }
-  if (isLost) return RUN_EXIT.lost;
-  // The lock can also be lost during the grace.
   if (signal.aborted) {
-    report(signal.reason, options);
+    // The lock can also be lost during the grace.
+    if (!isLost) report(signal.reason, options);
+    // The next holder need not wait for the rest of the grace.
+    await lock[Symbol.asyncDispose]();
     return RUN_EXIT.lost;
   }
   interruptions.commandEnded();

@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import process from 'node:process';
 import { addConnectionOptions, connectionOf, type ConnectionOptions } from '@lolraft/cli';
 import { processTerminal, runCommand } from '@lolraft/cli/internal';
-import { LockClient } from '@lolraft/lock-client';
+import { LockClient, type SessionOptions } from '@lolraft/lock-client';
 import type { Command } from 'commander';
 
 /** Options common to all client commands. */
@@ -24,7 +24,7 @@ export function owner(): string {
   return `${hostname()} ${process.pid}`;
 }
 
-export function clientOf(options: ClientOptions, session: { readonly ttl?: number } = {}): LockClient {
+export function clientOf(options: ClientOptions, session: Pick<SessionOptions, 'ttl' | 'grace'> = {}): LockClient {
   return new LockClient({ ...connectionOf(options), namespace: options.namespace, owner: owner(), ...session });
 }
 

@@ -28,14 +28,13 @@ export async function acquire(
   const { wait = Infinity, signal, atLeastFor = 0 } = options;
   const request = { until: clock.now() + wait, signal, atLeastFor, order: nextOrder() };
   for (;;) {
-    let session: ClientSession | undefined;
     try {
-      session = await raceAbort(sessionOf(), signal);
+      const session = await raceAbort(sessionOf(), signal);
       return { session, hold: await session.requests.acquire(name, want, request) };
     } catch (error) {
       const mayRetry = options.session === undefined && pool.hasReachedCluster && clock.now() < request.until;
       if (!mayRetry || !(error instanceof SessionExpiredError || isOutage(error))) throw error;
-      if (session === undefined) await raceAbort(pool.pause(), signal);
+      pool.delayOpening();
     }
   }
 }

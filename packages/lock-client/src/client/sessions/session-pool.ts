@@ -29,7 +29,7 @@ export class SessionPool {
   readonly #background = new Set<Promise<void>>();
   /** The waits of ended sessions for their work. */
   readonly #margins = new Set<Promise<void>>();
-  #pause: Promise<void> | undefined;
+  #delay: Promise<void> | undefined;
   #order = 0;
   #opening = 0;
   #isClosed = false;
@@ -71,6 +71,7 @@ export class SessionPool {
    * closed in the background.
    */
   async open(options: CheckedSession, signal?: AbortSignal): Promise<ClientSession> {
+    if (this.#delay !== undefined) await this.#delay;
     if (!this.#isOpen()) throw new ClosedError('the client');
     if (this.#sessions.size + this.#opening >= MAX_KEPT_SESSIONS)
       throw new OverloadedError(`this client has ${MAX_KEPT_SESSIONS} sessions`);
@@ -138,10 +139,10 @@ export class SessionPool {
     if (this.#shared.get(key) === session) this.#shared.delete(key);
   }
 
-  /** The delay after a session could not be opened. All calls share it, so that they keep their order. */
-  pause(): Promise<void> {
+  /** Call it before a retry in a new session. New calls wait too, so they do not overtake those that are retried. */
+  delayOpening(): void {
     const { clock, calls } = this.deps;
-    return (this.#pause ??= pause(clock, 2, calls.closed.signal).then(() => (this.#pause = undefined)));
+    this.#delay ??= pause(clock, 1, calls.closed.signal).then(() => (this.#delay = undefined));
   }
 
   /**
