@@ -44,7 +44,7 @@ describe('a hold', () => {
   });
 
   it('counts its TTL from when a keep-alive was sent, not from the response', async () => {
-    const { clock, service, client } = start();
+    const { clock, service, client } = start({ grace: 0 });
     const lock = await client.acquire('jobs');
     let respond = (): void => undefined;
     service.script = ({ method, request }) =>
@@ -67,7 +67,7 @@ describe('a hold', () => {
     let respond = (): void => undefined;
     service.script = ({ method }) =>
       method === 'OpenSession'
-        ? new Promise((resolve) => (respond = () => resolve({ ttl: TTL })))
+        ? new Promise((resolve) => (respond = () => resolve({ ttl: 1.5 * TTL })))
         : method === 'KeepAlive'
           ? SILENCE
           : undefined;
@@ -233,6 +233,7 @@ describe('a hold', () => {
       const ending = end === 'release' ? lock.release() : end === 'session' ? session.close() : client.close();
       expect(signal.aborted, end).to.equal(true);
       expect(lossOf(lock)).to.include({ why });
+      await lock.release();
       await clock.advance(0);
       await ending;
       expect(service.holds.size).to.equal(0);

@@ -225,9 +225,9 @@ describe('requests', () => {
     const opened = () =>
       service.requests('OpenSession').map(({ namespace, owner, ttl }) => ({ namespace, owner, ttl }));
     expect(opened()).to.deep.equal([
-      { namespace: 'team', owner: 'me', ttl: 3_000 },
-      { namespace: 'team', owner: 'me', ttl: 5_000 },
-      { namespace: 'other', owner: 'me', ttl: 3_000 },
+      { namespace: 'team', owner: 'me', ttl: 4_500 },
+      { namespace: 'team', owner: 'me', ttl: 7_500 },
+      { namespace: 'other', owner: 'me', ttl: 4_500 },
     ]);
     clock.freeze(3_000);
     expect((await client.acquire('5')).isHeld).to.equal(true);
@@ -293,7 +293,7 @@ describe('requests', () => {
       if (method === 'Acquire') throw new AppError('SESSION_GONE', 'no');
       return undefined;
     };
-    expect(await failure(client.acquire('x'))).to.be.instanceOf(SessionExpiredError);
+    expect(await failure(client.acquire('x', { wait: 0 }))).to.be.instanceOf(SessionExpiredError);
     service.script = ({ method }) => {
       if (method === 'Acquire') throw new AppError('FROM_THE_FUTURE', 'no');
       return undefined;

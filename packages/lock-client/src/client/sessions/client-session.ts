@@ -44,6 +44,8 @@ export interface SessionDeps extends RequestsDeps {
   readonly keepAlive: KeepAlive<ClientSession>;
   /** @param workEnded resolves when the cluster may be notified. */
   readonly onEnd: (session: ClientSession, workEnded: Promise<void>) => void;
+  /** Follows `onEnd` if the session has expired by the local clock. The cluster may still have it. */
+  readonly onExpired: (session: ClientSession, workEnded: Promise<void> | undefined) => void;
 }
 
 export class ClientSession implements Session, KeptLease {
@@ -122,8 +124,7 @@ export class ClientSession implements Session, KeptLease {
       new SessionExpiredError('no keep-alive was acknowledged within the time to live', this.#keepAliveError),
       'expired',
     );
-    // The session may still exist in the cluster and block other clients.
-    this.#deps.background(this.#sendClose().catch(() => undefined));
+    this.#deps.onExpired(this, this.#workEnded);
     return false;
   }
 
@@ -164,7 +165,7 @@ export class ClientSession implements Session, KeptLease {
   async #close(): Promise<void> {
     if (this.#ended.isOver) return;
     this.#end(new ClosedError('the session'), 'closed');
-    const closing = this.#sendClose();
+    const closing = this.sendClose();
     this.#deps.background(closing.catch(() => undefined));
     await closing;
   }
@@ -179,14 +180,15 @@ export class ClientSession implements Session, KeptLease {
   /** @returns whether the cluster acknowledged the close within `timeout` milliseconds. */
   async notifyClosed(timeout: number): Promise<boolean> {
     try {
-      await this.#sendClose(timeout);
+      await this.sendClose(timeout);
       return true;
     } catch {
       return false;
     }
   }
 
-  async #sendClose(timeout = this.#deps.timeout): Promise<void> {
+  /** @throws {RaftError} */
+  async sendClose(timeout = this.#deps.timeout): Promise<void> {
     const { calls } = this.#deps;
     await this.#workEnded;
     try {

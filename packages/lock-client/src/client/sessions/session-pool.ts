@@ -1,7 +1,7 @@
 import { KeepAlive } from '@lolraft/raft-client/leases';
 import { LeaseTime } from '@lolraft/raft-client/leases/internal';
 import { AbortedError, type Clock, ClosedError, OverloadedError } from '@lolraft/raft-core';
-import { onAbort } from '@lolraft/raft-core/internal';
+import { onAbort, raceAbort } from '@lolraft/raft-core/internal';
 import { CLOSE_SESSION, KEEP_ALIVE, OPEN_SESSION } from '../../codec/methods.js';
 import { MAX_KEPT_SESSIONS, MAX_TTL_MS } from '../../protocol/limits.js';
 import { SESSION_BYTES } from '../../protocol/session-id.js';
@@ -29,6 +29,8 @@ export class SessionPool {
   readonly #background = new Set<Promise<void>>();
   /** The waits of ended sessions for their work. */
   readonly #margins = new Set<Promise<void>>();
+  /** Expired sessions whose work has ended, and whose close the cluster has not acknowledged. */
+  readonly #unclosed = new Set<ClientSession>();
   #delay: Promise<void> | undefined;
   #order = 0;
   #opening = 0;
@@ -54,7 +56,20 @@ export class SessionPool {
         this.#sessions.delete(session);
         track(this.#margins, workEnded);
       },
+      onExpired: (session, workEnded) => track(this.#background, this.#afterExpiry(session, workEnded)),
     };
+  }
+
+  /** The session would block other clients. If this attempt fails, the next `open` repeats it. */
+  async #afterExpiry(session: ClientSession, workEnded: Promise<void> | undefined): Promise<void> {
+    await workEnded;
+    this.#unclosed.add(session);
+    await this.#closeExpired(session).catch(() => undefined);
+  }
+
+  async #closeExpired(session: ClientSession): Promise<void> {
+    await session.sendClose();
+    this.#unclosed.delete(session);
   }
 
   #isOpen(): boolean {
@@ -92,6 +107,9 @@ export class SessionPool {
     const { namespace, owner, grace = Math.floor(options.ttl / 2) } = options;
     const ttl = Math.min(options.ttl + grace, MAX_TTL_MS);
     const deadline = clock.now() + timeout;
+    // A request that is queued again must not meet its former self: a barrier would count both.
+    if (this.#unclosed.size > 0)
+      await raceAbort(Promise.all([...this.#unclosed].map((session) => this.#closeExpired(session))), signal);
     for (;;) {
       const sentAt = clock.now();
       if (sentAt >= deadline) throw new SessionExpiredError('the session could not be opened within its time to live');
