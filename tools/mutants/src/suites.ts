@@ -122,7 +122,10 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   ],
   'packages/raft-testkit': [{ project: 'packages/raft-testkit', only: /^history\/(brute-force|known-histories)\b/ }],
   'packages/kvs-client': [{ project: 'packages/kvs-client', only: /^watch\b/ }],
-  'packages/lock-client': [{ project: 'packages/lock-client', except: /^chaos\b/ }],
+  'packages/lock-client': [
+    { project: 'packages/lock-client', except: /^chaos\b/ },
+    { project: 'apps/lock', only: /^client\/(holders|work)\b/ },
+  ],
   'packages/sharding': [
     { project: 'packages/sharding', only: /^host\b/, sources: /\/(conversion|check-members|initial-groups)/ },
     {

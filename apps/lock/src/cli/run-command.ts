@@ -27,6 +27,7 @@ to should refuse a smaller token than it has seen: a paused command can go on wr
 Signals are forwarded to the command. At SIGTERM, if the lock is lost, or if lock dies, the command and all processes that it has
 started get SIGTERM, and SIGKILL after the time of --grace. So do those that are left when another signal ends the command. The
 lock is released only after they have ended. A normal exit kills nothing. A signal before the command starts cancels the wait.
+If lock dies or is cut off, the next holder begins after the sum of --ttl and --grace.
 
 Windows has no signals: the command and the processes below it are killed at once. Start a batch file with cmd /c.
 
@@ -41,7 +42,7 @@ Exit codes: that of the command, or 128 plus the number of the signal that ended
 
 export function addHoldOptions(command: Command): Command {
   return addClientOptions(command)
-    .option('--ttl <time>', 'how long to hold it if this process stops responding: milliseconds, or as 30s', '10s')
+    .option('--ttl <time>', 'time without a renewal after which the lock is lost: milliseconds, or as 30s', '10s')
     .option('--grace <time>', 'time for the processes of the command to end, between SIGTERM and SIGKILL', '5s')
     .option('--wait <time>', 'longest time to wait (default: no limit)')
     .addOption(new Option('--try', 'do not wait').conflicts('wait'));

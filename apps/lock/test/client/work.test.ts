@@ -11,7 +11,7 @@ describe('the margin after the signal of a lock', () => {
     const holder = cluster.client();
     const lock = await cluster.done(holder.acquire('x'));
     const next = outcomeOf(cluster.client().acquire('x'));
-    await cluster.clock.advance(100);
+    await cluster.clock.advance(4_000);
     return { holder, lock, next };
   }
 

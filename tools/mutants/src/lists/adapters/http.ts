@@ -65,7 +65,7 @@ export const HTTP: readonly Mutant[] = [
     'lock-is-free-before-its-minimum-hold',
     'locks: nobody else gets a lock within atLeastFor of its grant',
     'sessions/requests',
-    'return Math.max(0, keptUntil - this.#deps.clock.now());',
-    'return Math.max(0, Math.min(0, keptUntil - this.#deps.clock.now()));',
+    'Math.max(0, keptUntil - this.#deps.clock.now());',
+    '0;',
   ),
 ];

@@ -8,14 +8,14 @@ export const LOCK_CLIENT: readonly Mutant[] = [
     'first-lease-counts-from-the-response',
     'R5: a lease counts from its request',
     'sessions/session-pool',
-    'ttl: response.ttl }, this.#deps, sentAt);',
-    'ttl: response.ttl }, this.#deps, clock.now());',
+    'info, this.deps, sentAt);',
+    'info, this.deps, clock.now());',
   ),
   client(
     'a-session-is-opened-after-its-own-end',
     'R5: a lease counts from its request',
     'sessions/session-pool',
-    '// If the response took longer than the TTL, open the session again, which renews it.\n      if (new LeaseTime(sentAt, response.ttl).isOver(clock.now())) continue;',
+    '// If the response took longer than the TTL, open the session again, which renews it.\n      if (new LeaseTime(sentAt, info.ttl).isOver(clock.now())) continue;',
     '',
   ),
   client(
@@ -30,9 +30,8 @@ export const LOCK_CLIENT: readonly Mutant[] = [
     'token-skips-the-clock-check',
     'C5: a check after a pause sees the expiry',
     'hold',
-    `  get token(): number {
-    this.#holder.check();`,
-    '  get token(): number {',
+    'if (!this.isHeld) throw this.signal.reason;',
+    'if (this.isLost) throw this.signal.reason;',
   ),
   client(
     'signal-skips-the-clock-check',
@@ -46,10 +45,10 @@ export const LOCK_CLIENT: readonly Mutant[] = [
     'waiters-are-notified-before-holders',
     'C5: holders are notified first',
     'sessions/client-session',
-    `    this.requests.loseAll(why, reason.cause);
+    `    for (const hold of holds) hold.lose(why, reason.cause);
     this.#ended.end(reason);`,
     `    this.#ended.end(reason);
-    this.requests.loseAll(why, reason.cause);`,
+    for (const hold of holds) hold.lose(why, reason.cause);`,
   ),
   client(
     'a-lease-that-was-prolonged-is-not-watched',
@@ -68,8 +67,8 @@ export const LOCK_CLIENT: readonly Mutant[] = [
   client(
     'a-break-that-was-missed-is-not-looked-up',
     'C5: what an administrator breaks is lost',
-    'sessions/requests',
-    'for (const entry of this.#entries.values()) this.#verifyIfOld(entry);',
+    'sessions/reentrant-sender',
+    'for (const entry of entries.values()) this.verifyIfOld(entry);',
     '',
   ),
   client(
@@ -83,33 +82,33 @@ export const LOCK_CLIENT: readonly Mutant[] = [
     'released-lock-counts-as-held-until-acknowledged',
     'C5: a lock that is being released does not count as held',
     'hold',
-    "    this.lose('released');\n    return this.#holder.giveBack(this, options);",
+    "    this.lose('released');\n    this.#released?.resolve();\n    return this.#holder.giveBack(this, options);",
     "    return this.#holder.giveBack(this, options).then(() => this.lose('released'));",
   ),
   client(
     'a-request-that-was-given-up-is-not-withdrawn',
     'port: a departed caller leaves no waiter or holder',
     'sessions/requests',
-    'else this.#deps.background(this.#withdraw(entry));',
+    'else void this.#withdraw(entry);',
     '',
   ),
   client(
     'a-withdrawal-is-tried-once',
     'port: a departed caller leaves no waiter or holder',
     'sessions/requests',
-    'for (let failures = 1; !signal.aborted; failures++) {',
-    'for (let failures = 1; failures < 2 && !signal.aborted; failures++) {',
+    'for (let failures = 1; !ended.isOver; failures++) {',
+    'for (let failures = 1; failures < 2 && !ended.isOver; failures++) {',
   ),
   client(
     'a-request-that-goes-on-has-a-new-number',
     'rule 15',
-    'sessions/requests',
+    'sessions/reentrant-sender',
     `      const message = {
-        session: this.#session.idBytes,
+        session: session.idBytes,
         request,`,
     `      const message = {
-        session: this.#session.idBytes,
-        request: isLong ? this.#numbers.next() : request,`,
+        session: session.idBytes,
+        request: isLong ? numbers.next() : request,`,
   ),
   client(
     'the-floor-passes-what-may-be-sent-again',
@@ -122,7 +121,49 @@ export const LOCK_CLIENT: readonly Mutant[] = [
     'a-name-is-free-in-its-session-before-the-release-is-known',
     'C5: two callers of one session are not granted one hold',
     'sessions/requests',
-    'entry.givingBack ??= this.#releaseWhenDue(entry).then(() => this.#forget(entry));\n    ',
-    'entry.givingBack ??= this.#releaseWhenDue(entry).then(() => this.#forget(entry));\n    entry.leave();\n    ',
+    'await this.#release(entry.request);',
+    'entry.leaveGate?.();\n    await this.#release(entry.request);',
+  ),
+  client(
+    'the-gate-is-left-out-below-version-11',
+    'C5: two callers of one session are not granted one hold',
+    'sessions/requests',
+    "(within !== 'free' && this.#sender instanceof ReentrantSender)",
+    'false',
+  ),
+  client(
+    'the-floor-waits-for-a-queued-request',
+    'port: a waiting request holds nothing back',
+    'sessions/separate-sender',
+    'this.#deps.numbers.settle(entry.request);',
+    '',
+  ),
+  client(
+    'a-gap-of-the-poll-is-ignored',
+    'C5: what an administrator breaks is lost',
+    'sessions/separate-sender',
+    'if (skipped) this.#deps.background(this.#submitAgain());',
+    '',
+  ),
+  client(
+    'the-client-relies-on-the-grace',
+    'C5: the lock outlasts the work',
+    'sessions/client-session',
+    'this.#lease.extend(sentAt, ttl - this.#grace);',
+    'this.#lease.extend(sentAt, ttl);',
+  ),
+  client(
+    'a-session-is-closed-before-its-work-has-ended',
+    'C5: the lock outlasts the work',
+    'sessions/margin',
+    'released(holds)]), grace);',
+    'released(holds)]), 0);',
+  ),
+  client(
+    'a-party-meets-its-expired-session',
+    'port: a barrier lets no party pass alone',
+    'sessions/session-pool',
+    'this.#unclosed.add(session);',
+    '',
   ),
 ];

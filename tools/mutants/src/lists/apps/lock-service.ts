@@ -16,7 +16,7 @@ export const LOCK_SERVICE: readonly Mutant[] = [
     'waiter-misses-lost-leadership',
     WAITS,
     'lock-service',
-    'this.#waits.failAll(() => this.#leadership.notLeader());\n    this.',
+    'this.#failWaits(() => this.#leadership.notLeader());\n    this.',
     'this.',
   ),
   service(
@@ -50,15 +50,15 @@ export const LOCK_SERVICE: readonly Mutant[] = [
   service(
     'unconfirmed-leader-responds-to-a-retry',
     'lock: a request is decided once',
-    'acquire-handler',
-    '    await keeper.keepAlive([command.session]);\n',
+    'known-results',
+    '  await keeper.keepAlive([session]);\n',
     '',
   ),
   service(
     'a-repetition-leaves-the-checkpoint-of-its-session',
     'lock: a session never ends early',
-    'acquire-handler',
-    'await keeper.keepAlive([command.session]);',
+    'known-results',
+    'await keeper.keepAlive([session]);',
     'await leadership.confirm();',
   ),
   service(
