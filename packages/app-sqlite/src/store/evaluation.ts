@@ -23,6 +23,7 @@ const MAX_REPEATED_TIME = 4;
 
 /** What `resume` needs to repeat the statements of a command. */
 interface Run {
+  readonly recorded: object;
   readonly name: string;
   readonly environment: Environment;
   /** Milliseconds. It is 0 for a database in memory, whose test has a virtual clock. */
@@ -39,7 +40,8 @@ interface EvaluationDeps {
 export class Evaluation implements DatabaseEvaluation {
   readonly #deps: EvaluationDeps;
   readonly #descriptorWait: DescriptorWait = {};
-  readonly #runs = new WeakMap<object, Run>();
+  /** Those of the last evaluation, in order. */
+  #runs: Run[] = [];
   /** Set while the transaction is open. */
   #writer: Writer | undefined;
   #isWaiting = false;
@@ -65,6 +67,7 @@ export class Evaluation implements DatabaseEvaluation {
   tryOpen(): boolean {
     const { store, lockWait } = this.#deps;
     if (this.#isWaiting) return false;
+    this.#runs = [];
     try {
       const { writer } = store;
       if (store.migration !== undefined) this.#waitFor(store.migration.ended);
@@ -87,7 +90,7 @@ export class Evaluation implements DatabaseEvaluation {
       recorded: () => {
         const recorded = transaction.recorded();
         const time = store.file === undefined ? 0 : performance.now() - startedAt;
-        if (recorded !== undefined) this.#runs.set(recorded, { name, environment, time });
+        if (recorded !== undefined) this.#runs.push({ recorded, name, environment, time });
         return recorded;
       },
       hasDrawn: () => transaction.hasDrawn(),
@@ -113,8 +116,10 @@ export class Evaluation implements DatabaseEvaluation {
 
   resume(inFlight: readonly object[]): boolean {
     if (inFlight.length > MAX_REPEATED) return false;
-    const runs = inFlight.map((recorded) => ({ recorded, ...(this.#runs.get(recorded) as Run) }));
-    if (runs.reduce((sum, { time }) => sum + time, 0) > MAX_REPEATED_TIME || !this.tryOpen()) return false;
+    const runs = this.#runs.filter(({ recorded }) => inFlight.includes(recorded));
+    const total = runs.reduce((sum, { time }) => sum + time, 0);
+    if (runs.length < inFlight.length || total > MAX_REPEATED_TIME || !this.tryOpen()) return false;
+    this.#runs = runs;
     for (const { recorded, name, environment } of runs) {
       try {
         if (this.#writer?.replay(recorded as RecordedCommand, name, environment) !== undefined) this.end();

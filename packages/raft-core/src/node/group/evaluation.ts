@@ -33,8 +33,9 @@ export class Evaluation {
   readonly #evaluator: Evaluator;
   readonly #proposals: Proposals;
   readonly #refuse: Refuse;
-  /** By session and sequence, in log order: the indexes of this term's commands that the session table may lack. */
-  readonly #inFlight = new Map<string, number>();
+  /** By session, and by sequence in log order: the indexes of this term's commands that the session table may lack. */
+  readonly #inFlight = new Map<number, Map<number, number>>();
+  #forgottenUpTo = 0;
   #term = 0;
   /** The write that has ended the batch. Its caller may use the app, so it is notified after the batch. */
   #refused: readonly [PendingProposal, RaftError] | undefined;
@@ -83,9 +84,14 @@ export class Evaluation {
     const { consensus, applier } = this.#deps;
     if (this.#term !== consensus.state.term) this.#inFlight.clear();
     this.#term = consensus.state.term;
-    for (const [call, index] of this.#inFlight) {
-      if (index > applier.applied) return;
-      this.#inFlight.delete(call);
+    if (this.#forgottenUpTo === applier.applied) return;
+    this.#forgottenUpTo = applier.applied;
+    for (const [session, indexes] of this.#inFlight) {
+      for (const [sequence, index] of indexes) {
+        if (index > applier.applied) break;
+        indexes.delete(sequence);
+      }
+      if (indexes.size === 0) this.#inFlight.delete(session);
     }
   }
 
@@ -108,9 +114,9 @@ export class Evaluation {
   /** Undefined ends the batch. */
   #evaluate(write: PendingProposal, { session, sequence, payload }: Proposal, index: number): Uint8Array | undefined {
     const { host, applier, consensus } = this.#deps;
-    const call = `${session} ${sequence}`;
+    const indexes = this.#inFlight.get(session);
     // The changes of a skipped entry would make all later ones in flight stale.
-    if (session !== 0 && (this.#inFlight.has(call) || applier.sessions.skips(session, sequence)))
+    if (session !== 0 && (indexes?.has(sequence) === true || applier.sessions.skips(session, sequence)))
       return this.#evaluator.placeholder(payload);
     const evaluated = this.#evaluator.evaluate(payload, {
       term: this.#term,
@@ -126,7 +132,7 @@ export class Evaluation {
       this.#refused = [write, error];
       return undefined;
     }
-    if (session !== 0) this.#inFlight.set(call, index);
+    if (session !== 0) this.#inFlight.set(session, (indexes ?? new Map<number, number>()).set(sequence, index));
     return evaluated;
   }
 }

@@ -80,7 +80,7 @@ export const CHANGES: readonly Mutant[] = [
     'base !== meta.base ||',
     "(base !== meta.base && base === '-') ||",
   ),
-  core('retry-in-flight-is-evaluated', BASE, 'node/group/evaluation', 'this.#inFlight.has(call) || ', ''),
+  core('retry-in-flight-is-evaluated', BASE, 'node/group/evaluation', 'indexes?.has(sequence) === true || ', ''),
   core(
     'rejected-state-is-evaluated',
     'rule 23',
