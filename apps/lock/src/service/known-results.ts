@@ -9,7 +9,7 @@ import type { AcquireHandlerDeps } from './acquire-handler.js';
 export async function knownResults(
   { app, leadership, keeper }: AcquireHandlerDeps,
   session: SessionId,
-  commands: readonly Command[],
+  commands: readonly (Command | Error)[],
 ): Promise<(AcquireResult | undefined)[]> {
   const lookUp = (): (AcquireResult | undefined)[] =>
     commands.map((command) => ('want' in command ? app.decided(command) : undefined));

@@ -38,12 +38,13 @@ export class SeparateHandler {
 
   /** The refusal of one operation affects no other. */
   async #run(
-    command: AcquireSeparately | Release,
+    command: AcquireSeparately | Release | InvalidArgumentError,
     known: AcquireResult | undefined,
     options: Pick<MethodContext, 'remaining'>,
   ): Promise<Result> {
     const { commands } = this.#deps;
     try {
+      if (command instanceof InvalidArgumentError) throw command;
       if (command.type === 'release') {
         const result = await commands.run(command, options);
         // The floor has usually passed a request before its release is repeated.
@@ -75,13 +76,19 @@ export class SeparateHandler {
   }
 }
 
+/** Returns the error of a malformed `want`, which must not fail the batch. */
 function commandOf(
   session: SessionId,
   floor: number,
   { request: id, want, name, queue }: proto.Operation.$Properties,
-): AcquireSeparately | Release {
+): AcquireSeparately | Release | InvalidArgumentError {
   const request = (id ?? 0) as RequestId;
   if (!isPresent(want)) return { type: 'release', session, request, floor };
   const [type, wait] = ['acquireSeparately', queue === true] as const;
-  return { type, session, request, floor: Math.min(floor, request), name: name ?? '', want: wantOf(want), wait };
+  try {
+    return { type, session, request, floor: Math.min(floor, request), name: name ?? '', want: wantOf(want), wait };
+  } catch (error) {
+    if (error instanceof InvalidArgumentError) return error;
+    throw error;
+  }
 }

@@ -35,6 +35,8 @@ const TYPES = {
   Release: [proto.ReleaseRequest, proto.ReleaseResponse],
   Leave: [proto.LeaveRequest, proto.LeaveResponse],
   Proclaim: [proto.ProclaimRequest, proto.ProclaimResponse],
+  Submit: [proto.SubmitRequest, proto.SubmitResponse],
+  Poll: [proto.PollRequest, proto.PollResponse],
   Check: [proto.CheckRequest, proto.CheckResponse],
   Describe: [proto.DescribeRequest, proto.DescribeResponse],
   ListObjects: [proto.ListObjectsRequest, proto.ListObjectsResponse],
