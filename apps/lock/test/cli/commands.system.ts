@@ -256,12 +256,13 @@ describe('the command line', function () {
         'holders[0].value.base64',
         '/w==',
       );
+      // The cluster keeps a session for its client's `ttl` and grace.
       expect(await outputOf('sessions', '--namespace', 'team')).to.match(
-        /^SESSION +TTL +OWNER\n[0-9a-f]{32} +60000 ms +tester\n$/,
+        /^SESSION +TTL +OWNER\n[0-9a-f]{32} +90000 ms +tester\n$/,
       );
       expect(JSON.parse(await outputOf('sessions', '--namespace', 'team', '--json'))).to.include({
         owner: 'tester',
-        ttl: 60_000,
+        ttl: 90_000,
       });
       await campaign.resign();
       expect((await run('info', 'two', '--namespace', 'team')).code).to.equal(3);

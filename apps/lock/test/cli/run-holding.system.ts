@@ -81,11 +81,13 @@ describe('a command that runs while a lock is held', function () {
   it('gets SIGTERM when the lock is lost, and its own exit code is ignored', async () => {
     const running = run(`trap 'exit 0' TERM; ${LOOP}`);
     const pid = await ready();
+    const wasAlive: boolean[] = [];
+    lock.onRelease = () => void wasAlive.push(isAlive(pid));
     lock.lose();
     expect(await running).to.equal(76);
     expect(isAlive(pid)).to.equal(false);
     expect(output).to.match(/^lock: fake is not held any more/);
-    expect(lock.releases).to.equal(0);
+    expect(wasAlive, 'one release, after the command has ended').to.deep.equal([false]);
   });
 
   it('is killed if it does not exit within the grace period', async () => {

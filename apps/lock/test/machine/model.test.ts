@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect } from 'chai';
 import * as fc from 'fast-check';
 import { describe, it } from 'mocha';
-import { LockApp, type LockEvent, type Command } from '../../src/index.js';
+import type { LockEvent, Command } from '../../src/index.js';
 import { Naive, type ModelStake } from './support/naive.js';
 import { type DraftedStep, steps } from './support/steps.js';
 import { sessionId, stored, World } from './support/world.js';
@@ -105,7 +105,12 @@ function expectSameState(world: World, objects: Objects, naive: Naive): void {
 }
 
 /** Checks the invariants that every state must satisfy. */
-function expectSafe(objects: Objects, newest: Map<string, number>, before: ReadonlyMap<string, number>): void {
+function expectSafe(
+  objects: Objects,
+  naive: Naive,
+  newest: Map<string, number>,
+  before: ReadonlyMap<string, number>,
+): void {
   for (const [key, { kind, size, holds, waiters, holders, waiting }] of objects) {
     if (kind === 'mutex' || kind === 'election') expect(holds).to.be.at.most(1);
     if (kind === 'rwlock' && holders.some(({ mode }) => mode === 'write')) expect(holds).to.equal(1);
@@ -113,7 +118,12 @@ function expectSafe(objects: Objects, newest: Map<string, number>, before: Reado
     // A free object has no waiters.
     if (kind === 'barrier') expect(holds > 0 || waiters < size).to.equal(true);
     else expect(holds + waiters === 0 || holds > 0).to.equal(true);
-    if (kind === 'semaphore' && waiting[0] !== undefined)
+    const { stakes = [] } = naive.objects.find(({ namespace, name }) => `${namespace}/${name}` === key) ?? {};
+    const hasSize = ({ want }: ModelStake): boolean => want.kind === 'semaphore' && want.permits === size;
+    if (kind === 'semaphore') expect(holding(stakes).every(hasSize), 'all holders name the size').to.equal(true);
+    // A waiter that names another size waits for all holders.
+    const first = stakes.find(({ token }) => token === 0);
+    if (waiting[0] !== undefined && first !== undefined && hasSize(first))
       expect(holders.reduce((sum, { weight }) => sum + weight, waiting[0].weight)).to.be.above(size);
     // A new token exceeds all earlier tokens of this name, including those of deleted objects.
     for (const { token, session } of holders) {
@@ -166,13 +176,15 @@ async function playWithTrace(drafted: readonly DraftedStep[], trace: string[]): 
     observer.see(world.takeEvents());
     const objects = objectsOf(world);
     expectSameState(world, objects, naive);
-    expectSafe(objects, newest, grants);
+    expectSafe(objects, naive, newest, grants);
     grants = grantsOf(objects);
     expectSeen(observer, naive);
   }
   for (let n = 1; n <= 5; n++) run(world, { type: 'closeSession', session: sessionId(n) });
   for (const namespace of NAMESPACES) run(world, { type: 'setQuotas', namespace, quotas: undefined });
-  expect(world.app.digest(), 'nothing is left').to.equal(new LockApp().digest());
+  const empty = new World();
+  if (naive.isUpgraded) empty.run({ type: 'upgrade' });
+  expect(world.app.digest(), 'nothing is left').to.equal(empty.app.digest());
   for (const [name, tree] of Object.entries(world.app.store.trees)) expect(tree.size, name).to.equal(0);
 }
 

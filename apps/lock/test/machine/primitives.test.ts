@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { LockApp, type Want } from '../../src/index.js';
-import { DEFAULT_QUOTAS, MAX_STAKE_REQUESTS } from '../../src/machine/index.js';
+import { DEFAULT_QUOTAS, FORMER_QUOTAS, MAX_STAKE_REQUESTS } from '../../src/machine/index.js';
 import { asToken, expectType, requestId, sessionId, World } from './support/world.js';
 
 const mutex: Want = { kind: 'mutex' };
@@ -267,7 +267,7 @@ describe('namespaces', () => {
     expect(w.open(3, { owner: 'abc' })).to.deep.equal(exceeded('ownerBytes', 2));
     expect(w.query({ type: 'namespace', namespace: 'ns' })).to.include({ isOwn: true, sessions: 2 });
     expect(w.run({ type: 'setQuotas', namespace: 'ns', quotas: undefined })).to.deep.equal({ type: 'quotasSet' });
-    expect(w.query({ type: 'namespace', namespace: 'ns' })).to.deep.include({ isOwn: false, quotas: DEFAULT_QUOTAS });
+    expect(w.query({ type: 'namespace', namespace: 'ns' })).to.deep.include({ isOwn: false, quotas: FORMER_QUOTAS });
     for (const n of [1, 2, 8]) w.close(n);
     expect(w.app.digest()).to.equal(new LockApp().digest());
   });

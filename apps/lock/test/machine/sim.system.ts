@@ -22,7 +22,14 @@ describe('the lock machine in simulated clusters', function () {
     }
     // Otherwise the run has tested too little.
     expect(grants).to.be.above(20 * SEEDS);
-    for (const what of ['acquire queued', 'acquire granted', 'expireSessions expired', 'cancel cancelled'])
+    for (const what of [
+      'acquire queued',
+      'acquire granted',
+      'acquireSeparately queued',
+      'acquireSeparately granted',
+      'expireSessions expired',
+      'cancel cancelled',
+    ])
       expect(seen.get(what) ?? 0, what).to.be.above(0);
   });
 

@@ -93,6 +93,21 @@ describe('lock service over HTTP', () => {
     expect([gone.status, gone.json.code]).to.deep.equal([410, 'SESSION_GONE']);
   });
 
+  it('stays re-entrant after the upgrade', async () => {
+    await using cluster = await Cluster.start(1);
+    const leader = await cluster.leader();
+    const web = new Web(cluster);
+    await cluster.open(leader, 1);
+    expect(leader.app.store.isUpgraded).to.equal(true);
+    const lock = `/v1/sessions/${sid(1)}/locks/a`;
+    const { token } = (await web.request(leader, 'POST', lock, { request: 1 })).json;
+    expect(token).to.be.above(0);
+    expect((await web.request(leader, 'POST', lock, { request: 2 })).json).to.include({ token });
+    expect((await web.request(leader, 'GET', '/v1/namespaces/default/locks/a')).json.holders).to.deep.equal([
+      { session: sid(1), owner: 'owner 1', token, requests: [1, 2] },
+    ]);
+  });
+
   it('supports waiting, queuing and not waiting', async () => {
     await using cluster = await Cluster.start(1);
     const leader = await cluster.leader();

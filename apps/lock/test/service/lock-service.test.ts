@@ -40,9 +40,10 @@ describe('LockService', () => {
     expect(other).to.include({ code: 'APP_ERROR', appCode: 'KIND_MISMATCH', outcome: 'not_applied', retryable: false });
     expect(details(other)).to.include({ kind: proto.Kind.MUTEX });
     await cluster.done(cluster.acquire(leader, 1, 3, 's', { want: { semaphore: { permits: 3, weight: 1 } } }));
-    const size = await cluster.fails(
-      cluster.acquire(leader, 2, 4, 's', { want: { semaphore: { permits: 4, weight: 1 } } }),
-    );
+    const resized = cluster.acquire(leader, 2, 4, 's', { want: { semaphore: { permits: 4, weight: 1 } } });
+    expect(await cluster.done(resized)).to.include({ busy: true });
+    await cluster.done(cluster.acquire(leader, 1, 20, 'meet', { want: { barrier: { parties: 3 } }, queue: true }));
+    const size = await cluster.fails(cluster.acquire(leader, 2, 20, 'meet', { want: { barrier: { parties: 4 } } }));
     expect([codeOf(size), details(size).size]).to.deep.equal(['SIZE_MISMATCH', 3]);
     await cluster.done(cluster.acquire(leader, 1, 5, 'rw', { want: { rwlock: { mode: proto.Mode.READ } } }));
     const upgrade = cluster.acquire(leader, 1, 6, 'rw', { want: { rwlock: { mode: proto.Mode.WRITE } } });

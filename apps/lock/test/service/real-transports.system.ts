@@ -110,13 +110,18 @@ for (const kind of KINDS)
           waitOpen: true,
         });
       try {
-        for (const n of [1, 2])
-          await call('OpenSession', proto.OpenSessionRequest, proto.OpenSessionResponse, {
+        for (const n of [1, 2]) {
+          const opened = await call('OpenSession', proto.OpenSessionRequest, proto.OpenSessionResponse, {
             session: sessionOf(n),
             owner: `owner ${n}`,
             ttl: 600_000,
           });
+          expect(opened.separateRequests).to.equal(true);
+        }
         const { token } = await acquire(1, 1);
+        expect((await acquire(1, 2)).token, 'Acquire is re-entrant').to.equal(token);
+        const inner = { session: sessionOf(1), request: 2 };
+        expect(await call('Release', proto.ReleaseRequest, proto.ReleaseResponse, inner)).to.include({ left: 1 });
         const watch = client.stream(
           LOCK_SERVICE,
           'Watch',

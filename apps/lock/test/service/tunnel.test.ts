@@ -40,7 +40,8 @@ describe('a lock client that reaches only a tunnel to a follower', () => {
     expect((await cluster.done(leaders.next())).value).to.include({ token });
     const held = await cluster.done(one.acquire('report'));
     await cluster.clock.advance(1_000);
-    expect(cluster.others(leader)[0]?.service.status().watches).to.equal(2);
+    // The holder needs no watch: its poll is forwarded to the leader.
+    expect(cluster.others(leader)[0]?.service.status().watches).to.equal(1);
     await cluster.request(leader, 'Break', { name: 'report', token: held.token });
     await cluster.clock.until(() => held.signal.aborted, 'the holder is notified', { within: 1_000 });
     await cluster.done(Promise.all([one.close(), other.close()]));

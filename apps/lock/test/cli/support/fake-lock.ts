@@ -8,6 +8,7 @@ export class FakeLock implements Lock {
   /** Simulates a process pause: the loss is detected only at the next check. */
   wasPaused = false;
   releases = 0;
+  onRelease = (): void => undefined;
 
   get isHeld(): boolean {
     if (this.wasPaused) this.lose();
@@ -24,6 +25,7 @@ export class FakeLock implements Lock {
 
   release(): Promise<void> {
     this.releases++;
+    this.onRelease();
     return Promise.resolve();
   }
 

@@ -1,5 +1,5 @@
 import type { Command, Result } from '../../../src/index.js';
-import { DEFAULT_QUOTAS, type QueryResponse, type Query } from '../../../src/machine/index.js';
+import { FORMER_QUOTAS, type QueryResponse, type Query } from '../../../src/machine/index.js';
 import { asToken, requestId, sessionId, World } from './world.js';
 
 const session = sessionId(0xabcdef);
@@ -10,7 +10,7 @@ const name = 'jobs/nächtlich';
 const value = Uint8Array.of(0, 1, 255);
 const requestFields = { session, request, floor: 3 };
 
-/** One sample of each command type and variant. */
+/** One sample of each command type and variant of version 1. */
 export const commands: readonly Command[] = [
   { type: 'openSession', session, namespace, owner: 'pod-7', ttlMs: 30_000 },
   { type: 'closeSession', session },
@@ -27,7 +27,7 @@ export const commands: readonly Command[] = [
   { type: 'cancel', ...requestFields },
   { type: 'proclaim', session, name, token, value },
   { type: 'break', namespace, name, token },
-  { type: 'setQuotas', namespace, quotas: DEFAULT_QUOTAS },
+  { type: 'setQuotas', namespace, quotas: FORMER_QUOTAS },
   { type: 'setQuotas', namespace, quotas: undefined },
 ];
 
@@ -85,7 +85,7 @@ export const responses: readonly QueryResponse[] = [
   { type: 'request', state: { type: 'granted', token } },
   { type: 'objects', objects: [{ name, kind: 'mutex', size: 1, holds: 1, waiters: 0 }], more: true },
   { type: 'sessions', sessions: [], more: false },
-  { type: 'namespace', quotas: DEFAULT_QUOTAS, isOwn: true, sessions: 1, objects: 2, waiters: 3, requests: 4 },
+  { type: 'namespace', quotas: FORMER_QUOTAS, isOwn: true, sessions: 1, objects: 2, waiters: 3, requests: 4 },
 ];
 
 /** A state with a variety of records. */
@@ -93,7 +93,7 @@ export function sampleWorld(): World {
   const world = new World();
   for (let n = 1; n <= 4; n++) world.open(n);
   world.open(9, { namespace: 'other', owner: '' });
-  world.run({ type: 'setQuotas', namespace: 'quiet', quotas: DEFAULT_QUOTAS });
+  world.run({ type: 'setQuotas', namespace: 'quiet', quotas: FORMER_QUOTAS });
   world.acquire(1, 1, 'm', { kind: 'mutex' });
   world.acquire(1, 2, 'm', { kind: 'mutex' });
   world.acquire(2, 1, 'm', { kind: 'mutex' });

@@ -10,6 +10,7 @@ import {
   type Query,
 } from '../../../src/machine/index.js';
 import { Naive } from './naive.js';
+import { World } from './world.js';
 
 /** How long a session lives without a keep-alive, in milliseconds. */
 export const TTL = 3_000;
@@ -269,7 +270,8 @@ class Client {
       : (['rw', { kind: 'rwlock', mode: isShared ? 'read' : 'write' }] as const);
     const request = ++this.#request as Extract<Command, { type: 'acquire' }>['request'];
     const shared = name === 'rw' && isShared;
-    const command: Command = { type: 'acquire', session, request, floor: request, name, want, wait: true };
+    const type = this.#simulation.isUpgraded && this.#random.chance(0.7) ? 'acquireSeparately' : 'acquire';
+    const command: Command = { type, session, request, floor: request, name, want, wait: true };
     const granted = (token: number): void => {
       // A client whose session may have expired does nothing under the lock.
       if (!this.isSureOf(session)) {
@@ -339,6 +341,8 @@ export class LockSimulation {
   readonly watches = new Map<SimNode, SessionWatch>();
   readonly clients: Client[] = [];
   grants = 0;
+  /** Whether a node has confirmed the command `upgrade`. */
+  isUpgraded = false;
   readonly #apps = new Map<SimNode, LockApp>();
   #faulty = true;
 
@@ -359,6 +363,17 @@ export class LockSimulation {
     this.cluster.startAll();
     for (let i = 1; i <= 5; i++) this.clients.push(new Client(this, i));
     this.#injectFault();
+    if (variant === 'right') this.#upgradeAfter(this.random.between(5_000, 20_000));
+  }
+
+  #upgradeAfter(delay: number): void {
+    this.cluster.kernel.after(delay, () => {
+      if (this.isUpgraded) return;
+      this.call(this.guess(this.random), { type: 'upgrade' }, (result) => {
+        if (result !== undefined) this.isUpgraded = true;
+      });
+      this.#upgradeAfter(1_000);
+    });
   }
 
   #makeApp(node: SimNode, variant: Variant): RaftApp {
@@ -375,7 +390,7 @@ export class LockSimulation {
       query: (request) => app.query(request),
       install: (snapshot) => app.install(snapshot),
       snapshot: () => app.snapshot(),
-      validate: (payload) => app.validate(payload),
+      validate: (payload, info) => app.validate(payload, info),
     };
   }
 
@@ -492,7 +507,9 @@ export class LockSimulation {
       () => this.clients.every((one) => one.isDone),
       60_000,
     );
-    const empty = new LockApp().digest();
+    const world = new World();
+    if (this.ledger.naive.isUpgraded) world.run({ type: 'upgrade' });
+    const empty = world.app.digest();
     await this.cluster.until(
       'nothing is left on any node',
       () => this.cluster.nodes.every((node) => this.appOf(node)?.digest() === empty),

@@ -97,6 +97,7 @@ function alive(state: Naive, id: SessionId, choice: number): SessionId {
 }
 
 const draft: fc.Arbitrary<Draft> = fc.oneof(
+  { weight: 2, arbitrary: fc.constant<Draft>(() => ({ type: 'upgrade' })) },
   {
     weight: 5,
     arbitrary: fc.record({ session, namespace, owner: fc.constantFrom('an owner', 'me') }).map(
@@ -112,10 +113,19 @@ const draft: fc.Arbitrary<Draft> = fc.oneof(
   {
     weight: 30,
     arbitrary: fc
-      .record({ session, request, name, want, wait: fc.boolean(), seed: fc.nat(9), retries: fc.nat(5) })
+      .record({
+        session,
+        request,
+        name,
+        want,
+        wait: fc.boolean(),
+        seed: fc.nat(9),
+        retries: fc.nat(5),
+        isSeparate: fc.boolean(),
+      })
       .chain((all) => floorUpTo(all.request).map((floor) => ({ ...all, floor })))
       .map(
-        ({ seed, retries, ...drawn }): Draft =>
+        ({ seed, retries, isSeparate, ...drawn }): Draft =>
           (state) => {
             const one = alive(state, drawn.session, seed);
             const rest = { ...drawn, session: one, ...(retries > 0 && { request: fresh(state, one) }) };
@@ -127,7 +137,8 @@ const draft: fc.Arbitrary<Draft> = fc.oneof(
             );
             const compatible =
               object?.want.kind === rest.want.kind || seed < 1 ? rest.want : (object?.want ?? rest.want);
-            return { type: 'acquire', ...rest, want: compatible, wait: seed > 0 || rest.wait };
+            const type = isSeparate && state.isUpgraded ? 'acquireSeparately' : 'acquire';
+            return { type, ...rest, want: compatible, wait: seed > 0 || rest.wait };
           },
       ),
   },

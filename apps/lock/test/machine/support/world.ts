@@ -60,6 +60,19 @@ export class World {
     return this.run({ type: 'acquire', session: sessionId(n), request: requestId(request), floor, name, want, wait });
   }
 
+  acquireSeparately(n: number, request: number, name: string, want: Want): ResultOf['acquireSeparately'] {
+    const session = sessionId(n);
+    return this.run({
+      type: 'acquireSeparately',
+      session,
+      request: requestId(request),
+      floor: 0,
+      name,
+      want,
+      wait: true,
+    });
+  }
+
   release(n: number, request: number, floor = 0): ResultOf['release'] {
     return this.run({ type: 'release', session: sessionId(n), request: requestId(request), floor });
   }
