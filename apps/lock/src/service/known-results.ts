@@ -1,5 +1,12 @@
-import type { AcquireResult, Command, SessionId } from '../machine/index.js';
-import type { AcquireHandlerDeps } from './acquire-handler.js';
+import type { Leadership } from '@lolraft/app/parts';
+import type { AcquireResult, Command, LockApp, SessionId } from '../machine/index.js';
+import type { SessionKeeper } from './sessions/session-keeper.js';
+
+interface Deps {
+  readonly app: Pick<LockApp, 'decided'>;
+  readonly leadership: Leadership;
+  readonly keeper: SessionKeeper;
+}
 
 /**
  * The stored outcomes of retried requests. After a leader change, all waiting clients retry at the new leader. To avoid
@@ -7,7 +14,7 @@ import type { AcquireHandlerDeps } from './acquire-handler.js';
  * @returns undefined for each command that is no retry of an acquire, or is unknown on this node.
  */
 export async function knownResults(
-  { app, leadership, keeper }: AcquireHandlerDeps,
+  { app, leadership, keeper }: Deps,
   session: SessionId,
   commands: readonly (Command | Error)[],
 ): Promise<(AcquireResult | undefined)[]> {
