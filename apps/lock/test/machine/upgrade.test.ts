@@ -3,7 +3,7 @@ import { ClusterVersionError, type ValidationInfo } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { type Command, LockApp, type Want } from '../../src/index.js';
-import { decodeCommand, encodeCommand, encodeResult } from '../../src/machine/index.js';
+import { decodeCommand, encodeCommand, encodeResult, FORMER_QUOTAS } from '../../src/machine/index.js';
 import { recoveryCommand } from '../../src/machine/state/recovery.js';
 import { sampleWorld } from './support/samples.js';
 import { expectType, requestId, sessionId, storedBytes, World } from './support/world.js';
@@ -44,6 +44,21 @@ describe('the command upgrade', () => {
     expectType(w.acquire(3, 2, 's', semaphore(3)), 'queued');
     w.release(2, 1);
     expect(w.describe('s').object).to.include({ size: 3, holds: 1, waiters: 0 });
+  });
+
+  it('raises a former default that a namespace has stored with its own quotas, once', () => {
+    const w = new World();
+    const set = (namespace: string, sessionRequests: number) =>
+      w.run({ type: 'setQuotas', namespace, quotas: { ...FORMER_QUOTAS, sessions: 5, sessionRequests } });
+    set('former', 1_024);
+    set('own', 100);
+    w.run({ type: 'upgrade' });
+    set('later', 1_024);
+    w.run({ type: 'upgrade' });
+    const quotas = ['former', 'own', 'later'].map((name) => w.app.store.namespace(name).quotas);
+    expect(quotas).to.deep.equal(
+      [65_536, 100, 1_024].map((sessionRequests) => ({ ...FORMER_QUOTAS, sessions: 5, sessionRequests })),
+    );
   });
 
   it('and separate requests are refused below cluster version 11', () => {

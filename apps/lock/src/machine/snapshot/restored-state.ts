@@ -17,6 +17,7 @@ export async function* restoredState(backup: AsyncIterable<Uint8Array>): AsyncGe
   // The new cluster continues in the era of the backup.
   store.isRecovered = backedUp.isRecovered;
   store.tokens = backedUp.tokens;
+  store.isUpgraded = backedUp.isUpgraded;
   for (const { name, quotas } of backedUp.trees.namespaces.values())
     if (quotas !== undefined) store.putNamespace({ ...store.namespace(name), quotas });
   yield* encodeState(store);

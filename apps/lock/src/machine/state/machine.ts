@@ -4,7 +4,7 @@ import type { Result } from '../model/results.js';
 import { acquire } from './acquire.js';
 import { checkpointSessions } from './checkpoints.js';
 import { leave } from './leave.js';
-import { setQuotas } from './quotas.js';
+import { setQuotas, upgrade } from './quotas.js';
 import { breakHolds, cancel, proclaim, release, releaseToken } from './release.js';
 import { closeSession, expireSessions, openSession } from './sessions.js';
 import { Step } from './step.js';
@@ -45,8 +45,7 @@ function perform(step: Step, command: Command): Result {
     case 'acquireSeparately':
       return acquire(step, command);
     case 'upgrade':
-      step.store.isUpgraded = true;
-      return { type: 'upgraded' };
+      return upgrade(step);
     case 'release':
       return release(step, command);
     case 'releaseToken':

@@ -172,6 +172,8 @@ export class Naive {
       case 'checkpointSessions':
         return { type: 'checkpointed' };
       case 'upgrade':
+        for (const [name, own] of this.isUpgraded ? [] : this.quotas)
+          if (own.sessionRequests === 1_024) this.quotas.set(name, { ...own, sessionRequests: 65_536 });
         this.isUpgraded = true;
         return { type: 'upgraded' };
       case 'setQuotas':
