@@ -99,9 +99,7 @@ export class ByteReader {
   }
 
   hex(digits: number): string {
-    let text = '';
-    for (const byte of this.raw(digits / 2)) text += byte.toString(16).padStart(2, '0');
-    return text;
+    return Buffer.from(this.raw(digits / 2)).toString('hex');
   }
 
   /** Throws if bytes remain. */

@@ -1,10 +1,8 @@
 import { writeVarint, copyBytes } from '@lolraft/raft-core/internal';
 
-const encoder = new TextEncoder();
-
 /** A growable byte buffer. */
 export class ByteWriter {
-  #bytes = new Uint8Array(128);
+  #bytes = Buffer.allocUnsafe(128);
   #offset = 0;
 
   /** Returns a copy of the bytes written. */
@@ -12,9 +10,13 @@ export class ByteWriter {
     return copyBytes(this.#bytes.subarray(0, this.#offset));
   }
 
+  clear(): void {
+    this.#offset = 0;
+  }
+
   #ensureCapacity(length: number): void {
     if (this.#offset + length <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.max(2 * this.#bytes.length, this.#offset + length));
+    const grown = Buffer.allocUnsafe(Math.max(2 * this.#bytes.length, this.#offset + length));
     grown.set(this.#bytes.subarray(0, this.#offset));
     this.#bytes = grown;
   }
@@ -42,11 +44,15 @@ export class ByteWriter {
   }
 
   text(text: string): void {
-    this.bytes(encoder.encode(text));
+    const length = Buffer.byteLength(text);
+    this.varint(length);
+    this.#ensureCapacity(length);
+    this.#offset += this.#bytes.write(text, this.#offset);
   }
 
   /** Writes each pair of hexadecimal digits as one byte. */
   hex(digits: string): void {
-    for (let i = 0; i < digits.length; i += 2) this.byte(Number.parseInt(digits.slice(i, i + 2), 16));
+    this.#ensureCapacity(digits.length / 2);
+    this.#offset += this.#bytes.write(digits, this.#offset, 'hex');
   }
 }

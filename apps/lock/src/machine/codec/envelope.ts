@@ -6,9 +6,12 @@ import type { Shape } from './shape.js';
 /** The first byte of each command, result, query and query response. */
 const FORMAT_VERSION = 1;
 
+/** All encodings share it, because a new one costs more than a command. */
+const writer = new ByteWriter();
+
 /** Encodes the format version and then the value into a new buffer. */
 export function encodeAs<T>(shape: Shape<T>, value: T): Uint8Array {
-  const writer = new ByteWriter();
+  writer.clear();
   writer.byte(FORMAT_VERSION);
   shape.write(writer, value);
   return writer.finish();

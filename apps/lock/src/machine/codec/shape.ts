@@ -71,14 +71,15 @@ export function list<T>(shape: Shape<T>, maxLength: number): Shape<readonly T[]>
 /** The shapes of the fields of a type, in the order in which they are written. */
 export type Fields<T> = { readonly [K in keyof T]-?: Shape<T[K]> };
 
-export function struct<T extends object>(fields: Fields<T>): Shape<T> {
+/** @param constant the fields that each value has, and that are not written. */
+export function struct<T extends object>(fields: Fields<T>, constant?: object): Shape<T> {
   const entries = Object.entries(fields) as [keyof T, Shape<T[keyof T]>][];
   return {
     write: (writer, value) => {
       for (const [name, shape] of entries) shape.write(writer, value[name]);
     },
     read: (reader) => {
-      const value: Partial<T> = {};
+      const value: Partial<T> = Object.assign({}, constant);
       for (const [name, shape] of entries) value[name] = shape.read(reader);
       return value as T;
     },
@@ -99,11 +100,11 @@ export function union<U extends object, D extends keyof U & string>(
   unknown: (tag: number) => Error,
 ): Shape<U> {
   const byName = new Map<unknown, { tag: number; shape: Shape<object> }>();
-  const byTag = new Map<number, { name: string; shape: Shape<object> }>();
+  const byTag = new Map<number, Shape<object>>();
   for (const [name, [tag, fields]] of Object.entries<readonly [number, Fields<object>]>(variants)) {
-    const shape = struct<object>(fields);
+    const shape = struct<object>(fields, { [discriminant]: name });
     byName.set(name, { tag, shape });
-    byTag.set(tag, { name, shape });
+    byTag.set(tag, shape);
   }
   return {
     write: (writer, value) => {
@@ -116,7 +117,7 @@ export function union<U extends object, D extends keyof U & string>(
       const tag = reader.byte();
       const found = byTag.get(tag);
       if (found === undefined) throw unknown(tag);
-      return { [discriminant]: found.name, ...found.shape.read(reader) } as U;
+      return found.read(reader) as U;
     },
   };
 }

@@ -17,13 +17,12 @@ import {
  */
 export const MAX_CHECKPOINT_BATCH = 1_024;
 
-const encoder = new TextEncoder();
 /** Matches a lone surrogate, which UTF-8 cannot encode. */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
 /** The length in UTF-8 bytes. */
 export function sizeOf(text: string): number {
-  return encoder.encode(text).length;
+  return Buffer.byteLength(text);
 }
 
 function validateText(what: string, text: string, min: number, max: number): string | undefined {

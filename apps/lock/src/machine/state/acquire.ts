@@ -3,7 +3,7 @@ import { sizeOf } from '../model/check.js';
 import type { RequestId, Token } from '../model/ids.js';
 import { MAX_STAKE_REQUESTS } from '../model/quotas.js';
 import type { AcquireResult, Granted, Queued, Refusal } from '../model/results.js';
-import { isFree, newStake, settleObject } from './grants.js';
+import { addHold, isFree, newStake, settleObject } from './grants.js';
 import { type Claim, type LockObject, type Session, sizeOfObject, type Stake } from './records.js';
 import { exceeded, Step } from './step.js';
 import type { Store } from './store.js';
@@ -150,9 +150,12 @@ function enter(
     want,
     requests: [request],
   });
-  store.addStake(stake);
   store.putClaim(id, request, { type: 'live', stake: stake.no });
-  settleObject(step, key);
+  if (want.kind !== 'barrier' && isFree(object, want)) addHold(step, stake);
+  else {
+    store.addStake(stake);
+    settleObject(step, key);
+  }
   return stateOf(step, store.stake(stake.no) ?? stake);
 }
 

@@ -45,9 +45,14 @@ function grantNext(step: Step, key: string): void {
 }
 
 function grant(step: Step, waiting: Stake): void {
+  step.store.removeStake(waiting);
+  addHold(step, waiting);
+}
+
+/** Grants a stake that is in no queue. */
+export function addHold(step: Step, waiting: Stake): void {
   const token = step.index as Token;
   const stake: Stake = { ...waiting, token };
-  step.store.removeStake(waiting);
   step.store.addStake(stake);
   step.events.push({ type: 'granted', token, ...step.describe(stake) });
   if (stake.want.kind === 'election') emitLeader(step, stake);
