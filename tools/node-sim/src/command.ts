@@ -22,6 +22,7 @@ const { values } = parseArgs({
     log: text,
     plot: text,
     hosts: text,
+    clients: text,
     cloned: text,
     idle: text,
     compacted: text,

@@ -15,6 +15,12 @@ describe('the lock service in the simulation', () => {
       installs: 1,
       checkpoints: 1,
     };
-    expect(expectToPass('--scenario locks --seeds 1..10', least)).to.have.property('undecided', 0);
+    expect(expectToPass('--scenario locks --clients simple --seeds 1..10', least)).to.have.property('undecided', 0);
   }).timeout(300_000);
+
+  for (const plot of ['new', 'old', 'raise'])
+    it(`keeps the overlapping calls of a client apart and in order, and serves them (${plot})`, () => {
+      const least = { 'busy calls': 200, 'lost holds': 1, 'given up': 1, raises: plot === 'raise' ? 1 : 0 };
+      expectToPass(`--scenario locks --clients busy --plot ${plot} --seeds 1..2`, least);
+    }).timeout(300_000);
 });

@@ -56,6 +56,10 @@ describe('more seeds of the simulation of whole nodes', function () {
     expectToPass('--scenario moves --seeds 3..12', { moves: 10, cancelled: 1, placements: 1, crashes: 1 });
   });
 
+  it('serve thousands of overlapping calls of a lock client, beside its standby campaign', () => {
+    expectToPass('--scenario locks --clients long --seeds 1..2', { 'busy calls': 6_000 });
+  });
+
   it('reject writes of holders that have paused for too long, and lose updates without fencing', () => {
     expectToPass('--scenario locks --fault pauses --seeds 1..12', { refused: 1 });
     expect(simulate('--scenario locks --fault unfenced --seeds 1..20')).to.include('additions: one was lost');

@@ -5,6 +5,7 @@ import { processAs } from '../runtime/current.js';
 import { Process } from '../runtime/process.js';
 import type { Machine } from '../world/machine.js';
 import { attempt } from '../world/world.js';
+import type { BusyClient } from './busy-client.js';
 import type { KeepAliveInjector } from './keep-alive-injector.js';
 import type { FaultWeights } from './scenario.js';
 import type { SimContext } from './context.js';
@@ -13,6 +14,7 @@ import type { User } from './user.js';
 /** The parts of the simulation that faults act on. */
 export interface FaultTarget extends SimContext {
   readonly users: readonly User[];
+  readonly busy: readonly BusyClient[];
   readonly ghost: KeepAliveInjector;
   /** Kills a client and starts a replacement. */
   replaceUser(slot: number): void;
@@ -32,14 +34,15 @@ export class FaultInjector {
     this.#world = world;
     this.#random = world.cluster.world.kernel.random.fork();
     this.#next();
+    for (const client of world.busy) this.#disturb(client);
   }
 
   stop(): void {
     this.#isOver = true;
-    const { cluster, users } = this.#world;
+    const { cluster, users, busy } = this.#world;
     cluster.heal();
     cluster.boot();
-    for (const { process } of [...this.#nodes, ...users]) {
+    for (const { process } of [...this.#nodes, ...users, ...busy]) {
       process?.clock.setRate(1);
       process?.resume();
       process?.cuts.clear();
@@ -277,8 +280,18 @@ export class FaultInjector {
     this.#cutClient(this.#random.pick(this.#world.users), this.#randomDuration(), this.#random.chance(0.5));
   }
 
+  /** Cuts off or pauses a busy client from time to time, often for longer than its session lives. */
+  #disturb(client: BusyClient): void {
+    this.#later(this.#random.between(0, this.#world.scenario.duration), () => {
+      const time = client.ttl * this.#random.between(0.5, 3);
+      if (this.#random.chance(0.2)) client.pause(time);
+      else this.#cutClient(client, time, true);
+      this.#later(time, () => this.#disturb(client));
+    });
+  }
+
   /** Disconnects a client from all nodes, or from most. */
-  #cutClient({ process: { cuts } }: User, time: number, fromAll: boolean): void {
+  #cutClient({ process: { cuts } }: User | BusyClient, time: number, fromAll: boolean): void {
     for (const { address } of this.#nodes) {
       if (!fromAll && this.#random.chance(0.4)) continue;
       cuts.add(address);

@@ -1,18 +1,7 @@
 import type { AppliedCommand } from '@lolraft/raft-core';
 import type { Kernel } from '@lolraft/raft-testkit';
 import type { Command, LockEvent, OpenSession, Result, SessionId } from '@lolraft/lock';
-
-interface Waiter {
-  readonly session: SessionId;
-  readonly request: number;
-}
-
-/** The state of a mutex according to the log. */
-interface Mutex {
-  holder: { readonly session: SessionId; readonly token: number } | undefined;
-  newest: number;
-  readonly queue: Waiter[];
-}
+import { LockQueue } from './lock-queue.js';
 
 interface SessionRecord {
   /** The command that opened the session. */
@@ -29,13 +18,13 @@ export interface LogWatcher {
 
 /**
  * Tracks locks and sessions from the first node that applies each entry, and compares the other nodes with that.
- * Checks mutual exclusion, increasing tokens, queue order, and that free locks have no waiters.
+ * Checks that no session expires early. `LockQueue` checks each lock.
  */
 export class LockLog {
   readonly #kernel: Kernel;
   /** The outcome of each entry, by index. */
   readonly outcomes: string[] = [];
-  readonly #mutexes = new Map<string, Mutex>();
+  readonly #queues = new Map<string, LockQueue>();
   readonly #sessions = new Map<SessionId, SessionRecord>();
   watcher: LogWatcher | undefined;
   grants = 0;
@@ -49,13 +38,10 @@ export class LockLog {
     this.#kernel = kernel;
   }
 
-  mutex(name: string): Mutex {
-    let mutex = this.#mutexes.get(name);
-    if (mutex === undefined) {
-      mutex = { holder: undefined, newest: 0, queue: [] };
-      this.#mutexes.set(name, mutex);
-    }
-    return mutex;
+  queue(name: string): LockQueue {
+    const queue = this.#queues.get(name) ?? new LockQueue(name, this.#kernel);
+    this.#queues.set(name, queue);
+    return queue;
   }
 
   session(id: SessionId): SessionRecord | undefined {
@@ -85,70 +71,34 @@ export class LockLog {
     this.outcomes[index] = outcome;
     if (events.some(({ type }) => type === 'sessionOpened') && command.type === 'openSession')
       this.#sessions.set(command.session, { terms: command, promised: 0, ended: undefined });
-    for (const event of events) this.#onEvent(event);
-    if (command.type === 'acquire' && result.type === 'queued') this.#queued(command.name, command, result.position);
+    if ('want' in command && (result.type === 'granted' || result.type === 'queued'))
+      this.queue(command.name).enter(command);
+    for (const event of events) this.#onEvent(event, index);
+    if ('want' in command && result.type === 'queued') this.queue(command.name).checkPosition(command, result.position);
     if (command.type === 'checkpointSessions') this.checkpoints += command.sessions.length;
     if (command.type === 'expireSessions' && result.type === 'expired') this.spared += result.stale;
-    for (const [
-      name,
-      {
-        holder,
-        queue: [next],
-      },
-    ] of this.#mutexes)
-      if (holder === undefined && next !== undefined)
-        this.#kernel.violate('forgotten waiter', `${name} is free after entry ${index}, and ${next.session} waits`);
+    for (const queue of this.#queues.values()) queue.checkFirstWaiter(index);
   }
 
-  #queued(name: string, { session, request }: Waiter, position: number): void {
-    const { queue } = this.mutex(name);
-    let at = queue.findIndex((waiter) => waiter.session === session && waiter.request === request);
-    if (at < 0) at = queue.push({ session, request }) - 1;
-    if (at + 1 !== position)
-      this.#kernel.violate('order', `${session} got position ${position} for ${name}, but is at ${at + 1}`);
-  }
-
-  #onEvent(event: LockEvent): void {
+  #onEvent(event: LockEvent, index: number): void {
     switch (event.type) {
       case 'sessionEnded':
         this.#ended(event.session, event.how);
         return;
       case 'granted':
-        this.#granted(event.name, event.session, event.requests, event.token);
+        this.queue(event.name).granted(event, index);
+        this.grants++;
+        this.watcher?.granted(event.name, event.session, event.token);
         return;
-      case 'released': {
-        const mutex = this.mutex(event.name);
-        if (mutex.holder?.token !== event.token)
-          this.#kernel.violate('mutual exclusion', `${event.name} is released by a non-holder`);
-        if (event.left === 0) mutex.holder = undefined;
+      case 'released':
+      case 'withdrawn':
+        this.queue(event.name).leave(event, event.type === 'released' ? event.token : 0);
         return;
-      }
-      case 'withdrawn': {
-        const { queue } = this.mutex(event.name);
-        const at = queue.findIndex(({ session, request }) => isOf(event, session, request));
-        if (at >= 0) queue.splice(at, 1);
-        return;
-      }
       case 'sessionOpened':
       case 'leader':
       case 'reset':
         return;
     }
-  }
-
-  #granted(name: string, session: SessionId, requests: readonly number[], token: number): void {
-    const mutex = this.mutex(name);
-    const { holder, newest, queue } = mutex;
-    if (holder !== undefined)
-      this.#kernel.violate('mutual exclusion', `${name} is granted to ${session}, and ${holder.session} holds it`);
-    if (token <= newest) this.#kernel.violate('fencing', `${name} is granted with token ${token} after ${newest}`);
-    const first = queue.shift();
-    if (first !== undefined && !isOf({ session, requests }, first.session, first.request))
-      this.#kernel.violate('order', `${name} is granted to ${session}, and ${first.session} was first`);
-    mutex.holder = { session, token };
-    mutex.newest = token;
-    this.grants++;
-    this.watcher?.granted(name, session, token);
   }
 
   #ended(id: SessionId, how: 'closed' | 'expired'): void {
@@ -172,12 +122,4 @@ export class LockLog {
     if (ended?.how === 'expired' && ended.at < until)
       this.#kernel.violate('never early', `${id} was promised until ${until}, but expired at ${ended.at}`);
   }
-}
-
-function isOf(
-  event: { readonly session: SessionId; readonly requests: readonly number[] },
-  session: SessionId,
-  request: number,
-): boolean {
-  return event.session === session && event.requests.includes(request);
 }

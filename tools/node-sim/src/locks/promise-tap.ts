@@ -65,6 +65,11 @@ function promisesOf(request: ServiceRequest, response: ServiceResponse): readonl
       return [{ session: id(decodeMessage('a request', proto.AcquireRequest, payload).session), ttl: undefined }];
     case 'Release':
       return [{ session: id(decodeMessage('a request', proto.ReleaseRequest, payload).session), ttl: undefined }];
+    case 'Submit': {
+      const { session } = decodeMessage('a request', proto.SubmitRequest, payload);
+      const { results } = decodeMessage('a response', proto.SubmitResponse, value);
+      return results.some(({ refusal }) => !refusal) ? [{ session: id(session), ttl: undefined }] : [];
+    }
     default:
       return [];
   }

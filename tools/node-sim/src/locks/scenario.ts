@@ -25,6 +25,10 @@ export interface FaultWeights {
 /** Everything that a seed decides before the first event. Times are simulated milliseconds. */
 export interface LockScenario {
   readonly nodes: number;
+  /** The cluster version: 11 from the start, 10 throughout, or raised under load. */
+  readonly version: 'new' | 'old' | 'raise';
+  /** How many busy clients there are. Each has so many tasks, names of each kind of lock, and calls at least. */
+  readonly busy: { readonly clients: number; readonly tasks: number; readonly names: number; readonly calls: number };
   readonly consensus: {
     readonly heartbeatInterval: number;
     readonly electionTimeoutMin: number;
@@ -65,6 +69,9 @@ export interface LockScenario {
 
 /** The drift between the fastest and the slowest clock that clients tolerate (`DRIFT_MARGIN` of raft-client). */
 const MARGIN = 1 / 50;
+
+/** The most milliseconds by which a timer is late. */
+export const TIMER_SLACK = 5;
 
 function faultWeightsOf(random: SimRandom): FaultWeights {
   const all = random.chance(0.4);
@@ -172,6 +179,8 @@ function drawAny(random: SimRandom): LockScenario {
   const heartbeatInterval = random.pick([50, 100]);
   const electionTimeoutMin = heartbeatInterval * random.pick([3, 5]);
   return {
+    version: 'new',
+    busy: { clients: 0, tasks: 0, names: 0, calls: 0 },
     nodes: random.pick([3, 3, 3, 5]),
     consensus: { heartbeatInterval, electionTimeoutMin, electionTimeoutMax: electionTimeoutMin * 2 },
     network: {
@@ -226,6 +235,6 @@ export function drawClock(
   return {
     rate: isAdverse ? (whose === 'node' ? fast : slow) : random.pick([slow, fast, random.between(slow, fast)]),
     origin: random.between(0, 100_000),
-    slack: random.pick([0, 0, 5]),
+    slack: random.pick([0, 0, TIMER_SLACK]),
   };
 }

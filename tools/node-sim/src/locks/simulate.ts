@@ -11,23 +11,33 @@ import {
   type WriteOptions,
 } from '@lolraft/raft-core';
 import type { SimRandom } from '@lolraft/raft-testkit';
+import { lockCallProblems } from '@lolraft/raft-testkit/internal';
 import { LOCK, LockApp, type LockEvent, LockFeed, type LockGroup, LockService, type SessionId } from '@lolraft/lock';
 import { decodeCommand, decodeResult, encodeQuery } from '@lolraft/lock/internal';
 import { Cluster, type NodeSettings, type RunningNode } from '../world/cluster.js';
 import { serveApp } from '../world/launch.js';
 import type { Machine } from '../world/machine.js';
-import type { World } from '../world/world.js';
+import { beginAtReleasedVersion } from '../world/released.js';
+import { attempt, Violation, type World } from '../world/world.js';
+import { BusyClient } from './busy-client.js';
 import { FencedRegister } from './fenced-register.js';
 import { KeepAliveInjector } from './keep-alive-injector.js';
 import { FaultInjector, type FaultTarget } from './fault-injector.js';
 import { LockHistory } from './lock-history.js';
 import { LockLog } from './lock-log.js';
+import { newClient } from './new-client.js';
 import { drawClock, drawScenario, type LockScenario } from './scenario.js';
 import { User } from './user.js';
 
 const BARRIER = encodeQuery({ type: 'object', namespace: 'default', name: 'nothing', limit: 1 });
 /** Holders often pause for longer than their TTL. */
 const PAUSING = { stops: 0.2, holdMax: 3, ttls: [300], users: 5, names: ['a'], duration: 6_000 };
+const CLIENTS = {
+  simple: {},
+  busy: { busy: { clients: 2, tasks: 8, names: 1, calls: 0 } },
+  // Far more calls pass a standby campaign than a session may have requests below cluster version 11.
+  long: { busy: { clients: 1, tasks: 1_200, names: 40, calls: 3_000 }, version: 'new', clientDelayMax: 5 },
+} satisfies Record<string, Partial<LockScenario>>;
 
 /**
  * The lock service on simulated nodes, with real clients on simulated processes, drifting clocks, faults and invariant
@@ -39,9 +49,12 @@ class LockRun implements FaultTarget {
   readonly log: LockLog;
   readonly history: LockHistory;
   readonly users: User[] = [];
+  readonly busy: readonly BusyClient[];
   readonly ghost: KeepAliveInjector;
   /** By node: the app of its latest process. */
   readonly #apps = new Map<string, LockApp>();
+  /** Gets no command but the upgrade, which is all that may be left at the end. */
+  readonly #empty = new LockApp();
   readonly #registers = new Map<string, FencedRegister>();
   readonly #faults: FaultInjector;
   readonly #random: SimRandom;
@@ -54,7 +67,12 @@ class LockRun implements FaultTarget {
     const scenario = { ...drawScenario(random), ...change };
     const { nodes: size, network, turnMax } = scenario;
     this.scenario = scenario;
-    world.latency = scenario.clientDelayMax;
+    // A busy client is only served if its session can live for as long as its calls wait.
+    world.latency = Math.min(
+      scenario.clientDelayMax,
+      scenario.busy.clients > 0 ? Math.min(...scenario.ttls) / 15 : Infinity,
+    );
+    world.log(`the scenario is ${JSON.stringify(scenario)}`);
     this.cluster = new Cluster(world, { name: 'locks', size, bootstrap: 'auto', network }, (settings) =>
       this.#launch(settings),
     );
@@ -71,6 +89,7 @@ class LockRun implements FaultTarget {
     for (const machine of this.cluster.machines) machine.timing = { ...drawClock(random, scenario, 'node'), turnMax };
     this.cluster.boot();
     for (let i = 0; i < scenario.users; i++) this.#addUser(i);
+    this.busy = Array.from({ length: scenario.busy.clients }, (_, i) => new BusyClient(this, `b${i + 1}`));
     this.ghost = new KeepAliveInjector(this);
     this.#faults = new FaultInjector(this);
   }
@@ -85,6 +104,7 @@ class LockRun implements FaultTarget {
   #launch(settings: NodeSettings): Promise<RunningNode> {
     const { machine } = settings.process;
     const { consensus, compaction } = this.scenario;
+    if (this.scenario.version !== 'new') beginAtReleasedVersion();
     const feed = new LockFeed();
     const app = this.#makeApp(machine, feed);
     const composition: Composition = {
@@ -108,7 +128,11 @@ class LockRun implements FaultTarget {
     const apply = (at: AppliedCommand): Uint8Array => {
       events = [];
       const [response = new Uint8Array()] = app.apply([at]);
-      this.log.applied(node.id, at, decodeCommand(at.payload), decodeResult(response), events);
+      const command = decodeCommand(at.payload);
+      if (command.type === 'upgrade') this.#empty.apply([at]);
+      if (command.type === 'acquireSeparately' && this.scenario.version === 'old')
+        this.#kernel.violate('cluster version', `entry ${at.index} is a separate request`);
+      this.log.applied(node.id, at, command, decodeResult(response), events);
       return response;
     };
     return {
@@ -116,7 +140,7 @@ class LockRun implements FaultTarget {
       query: (request) => app.query(request),
       install: (snapshot) => app.install(snapshot),
       snapshot: () => app.snapshot(),
-      validate: (payload) => app.validate(payload),
+      validate: (payload, info) => app.validate(payload, info),
       prepareHandover: () => app.prepareHandover(),
     };
   }
@@ -199,8 +223,9 @@ class LockRun implements FaultTarget {
     if (!lock.isHeld) return false;
     const { token } = lock;
     this.cluster.world.count('looks');
-    const { holder } = this.log.mutex(name);
-    if (!this.scenario.isWild && holder?.token !== token)
+    const { holders } = this.log.queue(name);
+    const [holder] = holders;
+    if (!this.scenario.isWild && !holders.some((each) => each.token === token))
       this.#kernel.violate(
         'mutual exclusion',
         `${user} considers ${name} held (token ${token}), and ${holder === undefined ? 'nobody holds it' : `${holder.session} has it (token ${holder.token})`}`,
@@ -222,16 +247,18 @@ class LockRun implements FaultTarget {
   async run(): Promise<void> {
     const { cluster, scenario } = this;
     const { world } = cluster;
+    if (scenario.version === 'raise') world.spawn(this.#raise());
     await world.sleep(scenario.duration);
     this.#faults.stop();
     this.isOver = true;
     const allServed = (): boolean => this.users.every(({ isDone }) => isDone);
     await world.until('all waiters are served', allServed, 20_000);
+    await this.#checkBusyClients();
     for (const user of this.users) user.takeEach();
     await world.until('everybody is served once more', allServed, 20_000);
     for (const user of this.users) user.close();
     await world.until('all clients are closed', allServed, 20_000);
-    const empty = new LockApp().digest();
+    const empty = this.#empty.digest();
     await world.until(
       'nothing is left on any node',
       () => cluster.ids.every((id) => this.#apps.get(id)?.digest() === empty),
@@ -239,6 +266,32 @@ class LockRun implements FaultTarget {
     );
     if (!scenario.isWild) this.history.check();
     this.#count();
+  }
+
+  /** Raises the cluster version while calls hold and wait. The faults may prevent that. */
+  async #raise(): Promise<void> {
+    const { world } = this.cluster;
+    const { process, client } = newClient(this, this.#random, {});
+    await world.sleep(this.scenario.duration * this.#random.between(0.2, 0.7));
+    for (; !this.isOver; await world.sleep(100)) {
+      if ((await attempt(process.run(() => client.raft.raiseClusterVersion(11)))) === undefined) continue;
+      world.count('raises');
+      break;
+    }
+    await process.run(() => client.close());
+  }
+
+  async #checkBusyClients(): Promise<void> {
+    const { world } = this.cluster;
+    await world.until('all calls of busy clients end', () => this.busy.every(({ isDone }) => isDone), 60_000);
+    const calls = this.busy.flatMap((client) => client.calls);
+    const [problem] = lockCallProblems(calls);
+    if (problem !== undefined) throw new Violation(problem);
+    // The sessions still live, so their end hides no request that was left behind.
+    const queues = [...new Set(calls.map(({ name }) => this.log.queue(name)))];
+    const areFree = (): boolean => queues.every(({ holders, waiters }) => holders.length + waiters.length === 0);
+    await world.until('busy clients leave no hold or waiter', areFree, 20_000);
+    await Promise.all(this.busy.map((client) => client.close()));
   }
 
   #count(): void {
@@ -263,8 +316,13 @@ class LockRun implements FaultTarget {
 /** With `--fault unfenced`, the protected resource accepts old tokens, so a seed is expected to fail. */
 export function simulateLocks(world: World): Promise<void> {
   if (world.options.choices['fault'] === 'unfenced') return new LockRun(world, { ...PAUSING, isFenced: false }).run();
-  return new LockRun(
-    world,
-    world.choose('fault', ['any', 'any', 'any', 'any', 'pauses']) === 'any' ? {} : PAUSING,
-  ).run();
+  const faults = world.choose('fault', ['any', 'any', 'any', 'any', 'pauses']) === 'any' ? {} : PAUSING;
+  const version = world.choose('plot', ['new', 'new', 'old', 'raise']);
+  const drawn = world.random.weighted<keyof typeof CLIENTS>([
+    [65, 'simple'],
+    [33, 'busy'],
+    [2, 'long'],
+  ]);
+  const clients = CLIENTS[world.override('clients', drawn, ['simple', 'busy', 'long'])];
+  return new LockRun(world, { ...faults, version, ...clients }).run();
 }

@@ -1,11 +1,9 @@
-import { type Lock, LockClient, type LockClientOptions, LockError, type Session } from '@lolraft/lock-client';
+import { type Lock, type LockClient, LockError, type Session } from '@lolraft/lock-client';
 import { RaftError } from '@lolraft/raft-core';
 import type { SimRandom } from '@lolraft/raft-testkit';
 import type { SessionId } from '@lolraft/lock';
-import { WsClientTransport } from '../world/adapters.js';
-import { WorldProcess } from '../world/world.js';
-import { tapped } from './promise-tap.js';
-import { drawClock } from './scenario.js';
+import type { WorldProcess } from '../world/world.js';
+import { newClient } from './new-client.js';
 import type { SimContext } from './context.js';
 
 interface Section {
@@ -31,20 +29,8 @@ export class User {
   constructor(world: SimContext, id: string) {
     this.id = id;
     this.#world = world;
-    const { cluster, scenario } = world;
-    this.#random = cluster.world.kernel.random.fork();
-    this.process = new WorldProcess(cluster.world, { timing: drawClock(this.#random, scenario, 'client') });
-    const options: LockClientOptions = {
-      transport: tapped(new WsClientTransport(), cluster.world.kernel, (...promise) => world.promised(...promise)),
-      endpoints: cluster.endpoints,
-      owner: id,
-      timeout: 3_000,
-      attemptTimeout: 400,
-      connectTimeout: 200,
-      silence: 500,
-      backoff: { min: 50, max: 300 },
-    };
-    this.#client = this.process.peek(() => new LockClient(options));
+    this.#random = world.cluster.world.kernel.random.fork();
+    ({ process: this.process, client: this.#client } = newClient(world, this.#random, { owner: id }));
   }
 
   /** Acquires locks in sessions until the load phase ends. */

@@ -4,19 +4,24 @@ import { type Runtime, runtime } from '../runtime/current.js';
 
 export const RELEASED = { min: 1, max: CLUSTER_VERSION, floor: 1 };
 
-/** By each process that runs such a build: the cluster version with which it bootstraps. */
-const initialVersions = new WeakMap<Runtime, number>();
+/** By process: the cluster version with which it bootstraps, and its build unless that is the present one. */
+const imitations = new WeakMap<Runtime, { readonly initialVersion: number; readonly build?: typeof RELEASED }>();
 
 // `start` and `serve` have no option for the build.
 const startHost = RaftHost.start.bind(RaftHost);
 RaftHost.start = (options, build) => {
-  const initialVersion = initialVersions.get(runtime());
-  return initialVersion === undefined
-    ? startHost(options, build)
-    : startHost({ ...options, cluster: { ...options.cluster, initialVersion } }, RELEASED);
+  const imitation = imitations.get(runtime());
+  if (imitation === undefined) return startHost(options, build);
+  const { initialVersion } = imitation;
+  return startHost({ ...options, cluster: { ...options.cluster, initialVersion } }, imitation.build ?? build);
 };
 
 /** Call it in the process of a node, before its start. */
 export function runAsReleased(initialVersion = RELEASED.max): void {
-  initialVersions.set(runtime(), initialVersion);
+  imitations.set(runtime(), { initialVersion, build: RELEASED });
+}
+
+/** Like `runAsReleased`, but the node has the present build, so its cluster can be raised. */
+export function beginAtReleasedVersion(): void {
+  imitations.set(runtime(), { initialVersion: RELEASED.max });
 }
