@@ -30,10 +30,13 @@ export async function acquire(
   for (;;) {
     try {
       const session = await raceAbort(sessionOf(), signal);
+      if (pool.requeued.areAny) await pool.requeued.inOrder(request.order);
       return { session, hold: await session.requests.acquire(name, want, request) };
     } catch (error) {
+      pool.requeued.orders.delete(request.order);
       const mayRetry = options.session === undefined && pool.hasReachedCluster && clock.now() < request.until;
       if (!mayRetry || !(error instanceof SessionExpiredError || isOutage(error))) throw error;
+      pool.requeued.orders.add(request.order);
       pool.delayOpening();
     }
   }

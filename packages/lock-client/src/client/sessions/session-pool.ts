@@ -10,6 +10,7 @@ import type { LockCalls } from '../lock-calls.js';
 import { SessionExpiredError } from '../lock-error.js';
 import type { CheckedSession } from '../options.js';
 import { pause } from '../pause.js';
+import { RequeuedCalls } from './requeued-calls.js';
 
 /** How long a closing client waits for each response, in milliseconds. Sessions that it cannot close will expire. */
 const CLOSE_TIMEOUT = 2_000;
@@ -21,6 +22,7 @@ const CLOSE_CONCURRENCY = 128;
 /** The sessions of a client, and their background tasks. */
 export class SessionPool {
   readonly deps: SessionDeps;
+  readonly requeued: RequeuedCalls;
   /** Whether a session has ever been opened. */
   hasReachedCluster = false;
   readonly #sessions = new Set<ClientSession>();
@@ -37,6 +39,7 @@ export class SessionPool {
   #isClosed = false;
 
   constructor(clock: Clock, calls: LockCalls, timeout: number) {
+    this.requeued = new RequeuedCalls(clock);
     this.deps = {
       clock,
       calls,
