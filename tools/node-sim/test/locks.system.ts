@@ -21,6 +21,10 @@ describe('the lock service in the simulation', () => {
   for (const plot of ['new', 'old', 'raise'])
     it(`keeps the overlapping calls of a client apart and in order, and serves them (${plot})`, () => {
       const least = { 'busy calls': 200, 'lost holds': 1, 'given up': 1, raises: plot === 'raise' ? 1 : 0 };
-      expectToPass(`--scenario locks --clients busy --plot ${plot} --seeds 1..2`, least);
+      expectToPass(`--scenario locks --clients busy --plot ${plot} --seeds 1..4`, least);
     }).timeout(300_000);
+
+  it('serves thousands of calls of a client that has a standby campaign', () => {
+    expectToPass('--scenario locks --clients long --seeds 1..1', { 'busy calls': 3_000 });
+  }).timeout(300_000);
 });
