@@ -129,10 +129,7 @@ describe('the command line', function () {
       const token = (await client.describe('lost'))?.holders[0]?.token ?? 0;
       expect(await outputOf('break', 'lost', '--fencing-token', String(token), '--yes')).to.equal('broken 1\n');
       const { code, err } = await program.ended;
-      expect([code, err]).to.deep.equal([
-        76,
-        'lock: lost is not held any more: an administrator has broken it (it may have been applied all the same)\n',
-      ]);
+      expect([code, err]).to.deep.equal([76, 'lock: lost is not held any more: an administrator has broken it\n']);
       await until(() => !isAlive(pid), 'what the command has started ends too');
     });
 

@@ -1,4 +1,5 @@
-import { type Lock, type LockClient, NotAcquiredError, SessionExpiredError } from '@lolraft/lock-client';
+import { getEventListeners, once } from 'node:events';
+import { type Held, type Lock, type LockClient, NotAcquiredError, SessionExpiredError } from '@lolraft/lock-client';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { ClientCluster, outcomeOf } from './support/clients.js';
@@ -88,6 +89,24 @@ describe('the calls of one client', () => {
     ]);
     await cluster.done(Promise.all([held.release(), calls.at(-1)!.value!.release()]));
     await expectNothingLeft(cluster, client);
+  });
+
+  it('share one listener of a signal, whose abort ends them all', async () => {
+    await using cluster = await ClientCluster.at(11);
+    const [client, stop] = [cluster.client(), new AbortController()];
+    const { signal } = stop;
+    const work = (held: Held) => once(held.signal, 'abort');
+    const calls = upTo(50).map(() => client.using('x', work, { signal }));
+    await cluster.clock.advance(500);
+    expect(getEventListeners(signal, 'abort')).to.have.length(1);
+    stop.abort();
+    const outcomes = await cluster.done(Promise.allSettled(calls));
+    expect(outcomes.filter(({ status }) => status === 'rejected')).to.have.length(49);
+    expect(getEventListeners(signal, 'abort')).to.have.length(0);
+    await expectNothingLeft(cluster, client);
+    expect(await cluster.errorOf(client.acquire('x', { signal: stop as never }))).to.include({
+      code: 'INVALID_ARGUMENT',
+    });
   });
 
   it('learn of a grant and of a break that came while the client was cut off from a new leader', async () => {
@@ -183,6 +202,15 @@ for (const version of [10, 11])
       await expectNothingLeft(cluster, slow);
     });
   });
+
+describe('setQuotas', () => {
+  it('refuses a part of the quotas, which would set the others to 0', async () => {
+    await using cluster = await ClientCluster.at(11);
+    const client = cluster.client();
+    expect(await cluster.errorOf(client.setQuotas({ sessions: 5 } as never))).to.include({ code: 'INVALID_ARGUMENT' });
+    await cluster.done(client.acquire('x'));
+  });
+});
 
 describe('a client that has never reached its cluster', () => {
   it('fails, because its addresses may be wrong', async () => {

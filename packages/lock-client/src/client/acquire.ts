@@ -1,5 +1,6 @@
 import { raceAbort } from '@lolraft/raft-core/internal';
 import type { Hold } from './hold.js';
+import { LinkedSignal } from './linked-signal.js';
 import { isOutage, SessionExpiredError } from './lock-error.js';
 import { type AcquireOptions, checkWait } from './options.js';
 import type { ClientSession } from './sessions/client-session.js';
@@ -25,7 +26,9 @@ export async function acquire(
 ): Promise<Acquired> {
   checkWait(options);
   const { clock, nextOrder } = pool.deps;
-  const { wait = Infinity, signal, atLeastFor = 0 } = options;
+  const { wait = Infinity, atLeastFor = 0 } = options;
+  using linked = options.signal && new LinkedSignal(options.signal);
+  const signal = linked?.signal;
   const request = { until: clock.now() + wait, signal, atLeastFor, order: nextOrder() };
   for (;;) {
     try {

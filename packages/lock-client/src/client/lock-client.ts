@@ -55,6 +55,16 @@ const ACQUIRE_OPTIONS = { ...TRY_ACQUIRE_OPTIONS, wait: true };
 const DESCRIBE_OPTIONS = { ...NAMESPACE_OPTIONS, limit: true };
 const CAMPAIGN_OPTIONS = { ...ACQUIRE_OPTIONS, value: true };
 const LEAD_OPTIONS = { value: true, signal: true, ttl: true, namespace: true };
+const QUOTA_NAMES = [
+  'sessions',
+  'objects',
+  'waiters',
+  'requests',
+  'sessionRequests',
+  'nameBytes',
+  'valueBytes',
+  'ownerBytes',
+] as const;
 const SEMAPHORE_OPTIONS = { ...ACQUIRE_OPTIONS, permits: true, weight: true };
 
 /**
@@ -292,6 +302,9 @@ export class LockClient implements AsyncDisposable {
   /** Sets all quotas of a namespace; undefined restores the defaults. For administrators. */
   async setQuotas(quotas: Quotas | undefined, options: NamespaceOptions = {}): Promise<void> {
     warnOfUnknownOptions('LockClient.setQuotas', options, NAMESPACE_OPTIONS);
+    // The service would take a missing quota for 0, and refuse all requests.
+    const missing = quotas && QUOTA_NAMES.find((name) => typeof quotas[name] !== 'number');
+    if (missing) throw new InvalidArgumentError(`the quota ${missing} is missing: begin with those of quotas()`);
     const request = { ...this.#namespace(options), quotas: quotas ?? null };
     await this.#calls.call(SET_QUOTAS, request, { ...callerOptions(options), idempotent: false });
   }

@@ -143,6 +143,8 @@ export class LockLostError extends LockError {
   readonly lock: string;
   readonly token: number;
   readonly why: LossCause;
+  /** @internal A command line adds nothing about the outcome. */
+  readonly statesOutcome = true;
 
   constructor(lock: string, token: number, why: LossCause, cause?: unknown) {
     super('LOCK_LOST', `${lock} is not held any more: ${EXPLANATIONS[why]}`, {

@@ -6,8 +6,8 @@ import type { Session } from './sessions/client-session.js';
 /** Options of a session. */
 export interface SessionOptions {
   /**
-   * Milliseconds after which the session ends without a keep-alive, and its holds are lost. Choose more than the cluster
-   * needs to elect a leader; otherwise every leader change ends the session. Default: 10,000.
+   * Milliseconds after which the session ends without a keep-alive, and its holds are lost. Choose more than the
+   * cluster needs to elect a leader; otherwise every leader change ends the session. Default: 10,000.
    */
   readonly ttl?: number;
   /**
@@ -100,7 +100,9 @@ export const DEFAULT_SESSION: CheckedSession = {
 };
 
 /** @throws {InvalidArgumentError} */
-export function checkWait({ wait, atLeastFor }: Pick<AcquireOptions, 'wait' | 'atLeastFor'>): void {
+export function checkWait({ wait, atLeastFor, signal }: Pick<AcquireOptions, 'wait' | 'atLeastFor' | 'signal'>): void {
+  if (signal && typeof signal.aborted !== 'boolean')
+    throw new InvalidArgumentError('signal must be an AbortSignal, such as controller.signal');
   if (wait !== undefined && !(wait >= 0))
     throw new InvalidArgumentError(`wait must be 0 or more milliseconds, not ${wait}`);
   if (atLeastFor !== undefined && !(atLeastFor >= 0 && atLeastFor <= MAX_TTL_MS))

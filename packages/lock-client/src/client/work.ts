@@ -1,5 +1,6 @@
-import { linkSignal } from '@lolraft/raft-core/internal';
+import { onAbort } from '@lolraft/raft-core/internal';
 import type { Lock } from './hold.js';
+import { LinkedSignal } from './linked-signal.js';
 import { LockLostError, RequestEndedError } from './lock-error.js';
 
 /** What work under a lock gets. */
@@ -17,17 +18,14 @@ export async function workUnder<T>(
   signal: AbortSignal | undefined,
 ): Promise<Awaited<T>> {
   await using lock = acquired;
-  const controller = new AbortController();
-  linkSignal(lock.signal, controller);
-  const unlink = linkSignal(signal, controller);
+  using linked = new LinkedSignal(signal);
+  onAbort(lock.signal, () => linked.abort(lock.signal.reason));
   let result: Awaited<T>;
   try {
-    result = await work({ token: lock.token, signal: controller.signal });
+    result = await work({ token: lock.token, signal: linked.signal });
   } catch (error) {
     // Work that has passed the signal on fails with the error of whatever it has called.
     throw lock.isHeld ? error : lock.signal.reason;
-  } finally {
-    unlink();
   }
   if (!lock.isHeld) throw lock.signal.reason;
   return result;

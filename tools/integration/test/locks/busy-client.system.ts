@@ -21,7 +21,7 @@ describe('one client of the lock service, on real processes', function () {
     const standby = client.campaign('leader');
     const random = new Random(1);
     const calls: LockCall[] = [];
-    const underWay = Promise.withResolvers<void>();
+    const underWay: PromiseWithResolvers<void> = Promise.withResolvers();
     let step = 0;
     const work = async (call: LockCall, { token }: Held): Promise<void> => {
       const from = ++step;

@@ -273,10 +273,12 @@ class LockRun implements FaultTarget {
     const { world } = this.cluster;
     const { process, client } = newClient(this, this.#random, {});
     await world.sleep(this.scenario.duration * this.#random.between(0.2, 0.7));
-    for (; !this.isOver; await world.sleep(100)) {
-      if ((await attempt(process.run(() => client.raft.raiseClusterVersion(11)))) === undefined) continue;
-      world.count('raises');
-      break;
+    while (!this.isOver) {
+      if ((await attempt(process.run(() => client.raft.raiseClusterVersion(11)))) !== undefined) {
+        world.count('raises');
+        break;
+      }
+      await world.sleep(100);
     }
     await process.run(() => client.close());
   }

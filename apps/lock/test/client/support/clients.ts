@@ -37,7 +37,7 @@ export class ClientCluster extends Cluster {
     return super.createNode({
       ...defaults,
       cluster: { ...defaults.cluster, initialVersion: this.#version },
-    } as NodeDefaults);
+    });
   }
 
   client(options: Partial<LockClientOptions> = {}): LockClient {

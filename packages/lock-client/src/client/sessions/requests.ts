@@ -212,7 +212,8 @@ export class Requests implements Holder {
     this.#numbers.settle(request);
     for (let failures = 1; !ended.isOver; failures++) {
       try {
-        return await this.#sender.release(request);
+        await this.#sender.release(request);
+        return;
       } catch (error) {
         this.#endIfExpired(error);
         // The request is not held or has already ended. Only a quota error is retried, because capacity may be freed.

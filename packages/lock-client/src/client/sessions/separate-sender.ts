@@ -157,8 +157,10 @@ export class SeparateSender {
   }
 }
 
-function errorOf({ code, message, details, unknownOutcome }: proto.Refusal.$Properties): unknown {
+function errorOf({ code, message, details, unknownOutcome }: proto.Refusal.$Properties): Error {
   if (code === 'INVALID_ARGUMENT') return new InvalidArgumentError(message ?? '');
   const outcome = unknownOutcome === true ? 'unknown' : 'not_applied';
-  return asLockError(new AppError(code ?? '', message ?? '', { outcome, details: details ?? new Uint8Array() }));
+  return asLockError(
+    new AppError(code ?? '', message ?? '', { outcome, details: details ?? new Uint8Array() }),
+  ) as Error;
 }
