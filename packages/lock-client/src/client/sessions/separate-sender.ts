@@ -3,6 +3,7 @@
 // 1. A request is submitted once, in the order of the calls. The floor passes it as soon as it is queued.
 // 2. One poll learns of all later grants and broken holds, so a waiting request keeps no call open.
 // 3. If the poll may have missed a change, all open requests are submitted again, which only tells their states.
+// 4. Releases have their own batches, so a handover waits for no request. One that overtakes its request cancels it.
 import { AppError, DeadlineExceededError, InvalidArgumentError, type Timer } from '@lolraft/raft-core';
 import { onAbort } from '@lolraft/raft-core/internal';
 import type { proto } from '../../codec/generated.js';
@@ -25,6 +26,7 @@ interface Waiter {
 export class SeparateSender {
   readonly #deps: SenderDeps;
   readonly #submitter: Submitter;
+  readonly #releases: Submitter;
   readonly #waiters = new Map<Entry, Waiter>();
   #isPolling = false;
 
@@ -32,6 +34,7 @@ export class SeparateSender {
     const { ended } = deps.session;
     this.#deps = deps;
     this.#submitter = new Submitter(deps);
+    this.#releases = new Submitter(deps);
     ended.add(() => {
       for (const entry of this.#waiters.keys()) this.#take(entry)?.reject(ended.reason);
     });
@@ -115,7 +118,7 @@ export class SeparateSender {
     return new Promise((resolve, onError) => {
       const onResult = ({ refusal }: proto.OperationResult.$Properties): void =>
         refusal ? onError(errorOf(refusal)) : resolve();
-      this.#submitter.add({ operation: { request }, order: this.#deps.nextOrder(), onResult, onError });
+      this.#releases.add({ operation: { request }, order: this.#deps.nextOrder(), onResult, onError });
     });
   }
 

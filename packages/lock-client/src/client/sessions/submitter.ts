@@ -1,4 +1,4 @@
-// Sends the operations of a session in batches. The rules:
+// Sends operations of a session in batches. The rules:
 //
 // 1. One batch is in flight, and it is repeated until it has a response. So no operation overtakes an earlier one.
 // 2. A batch has the waiting operations with the lowest `order`, as far as they fit into one request.
