@@ -42,7 +42,7 @@ export class Commands {
   ): Promise<ResultOf[C['type']]> {
     const payload = encodeCommand(command);
     this.#leadership.require();
-    if (command.type !== 'upgrade' && this.#isUpgradeDue())
+    if (command.type !== 'upgrade' && this.isUpgradeDue())
       await (this.#upgrading ??= this.run({ type: 'upgrade' }).finally(() => (this.#upgrading = undefined)));
     const { value } = await this.#group.write(
       payload,
@@ -52,7 +52,8 @@ export class Commands {
     return resultOf<C['type']>(value ?? new Uint8Array());
   }
 
-  #isUpgradeDue(): boolean {
+  /** Whether the next command will be preceded by the upgrade. */
+  isUpgradeDue(): boolean {
     // eslint-disable-next-line no-restricted-properties -- callers may implement the released type `LockGroup`
     return !this.#app.store.isUpgraded && this.#group.consensusState.configuration.clusterVersion >= UPGRADE_VERSION;
   }

@@ -118,7 +118,7 @@ export class LockService implements Disposable {
     const acquireHandler = new AcquireHandler(handlerDeps);
     const { maxWatches, maxWatchEvents: maxEvents } = options;
     this.#watches = new Watches({ group, app, feed, tally, maxWatches, maxEvents });
-    this.methods = new LockMethods(handlerDeps, acquireHandler, new QueryHandler(group));
+    this.methods = new LockMethods(handlerDeps, acquireHandler, new QueryHandler(group, commands));
     this.#changes = new SessionChanges({ clock, app, feed, tally });
     const separate = new SeparateHandler(handlerDeps, this.#changes);
     this.mounted = mountedService(this.methods, this.#watches, separate, options);

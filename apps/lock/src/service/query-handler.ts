@@ -1,7 +1,15 @@
 import type { proto } from '@lolraft/lock-client';
 import { sessionHex } from '@lolraft/lock-client/internal';
 import type { MethodContext } from '@lolraft/raft-core';
-import { type QueryResponse, decodeQueryResponse, encodeQuery, type Query, type Token } from '../machine/index.js';
+import {
+  type QueryResponse,
+  decodeQueryResponse,
+  encodeQuery,
+  type Query,
+  type Token,
+  upgradedQuotas,
+} from '../machine/index.js';
+import type { Commands } from './commands.js';
 import type { LockGroup } from './lock-group.js';
 import { limitOf, namespaceOf } from './messages/requests.js';
 import { description, objectState, sessionState } from './messages/states.js';
@@ -11,8 +19,10 @@ type ResponseTo<Q extends Query> = Extract<QueryResponse, { type: Q['type'] exte
 /** Handles the read-only methods. They are linearizable, and any node that knows the leader serves them. */
 export class QueryHandler {
   readonly #group: LockGroup;
+  readonly #commands: Pick<Commands, 'isUpgradeDue'>;
 
-  constructor(group: LockGroup) {
+  constructor(group: LockGroup, commands: Pick<Commands, 'isUpgradeDue'>) {
+    this.#commands = commands;
     this.#group = group;
   }
 
@@ -61,8 +71,10 @@ export class QueryHandler {
     request: proto.NamespaceRequest,
     context: MethodContext,
   ): Promise<proto.NamespaceResponse.$Properties> {
+    // A caller that changes one quota writes the others back, after the upgrade.
+    const isUpgradeDue = this.#commands.isUpgradeDue();
     const response = await this.#read({ type: 'namespace', namespace: namespaceOf(request.namespace) }, context);
     const { quotas, isOwn: own, sessions, objects, waiters, requests } = response;
-    return { quotas, own, sessions, objects, waiters, requests };
+    return { quotas: isUpgradeDue ? upgradedQuotas(quotas) : quotas, own, sessions, objects, waiters, requests };
   }
 }

@@ -190,6 +190,7 @@ for (const version of [10, 11])
       await using cluster = await ClientCluster.at(version);
       const [slow, other] = [cluster.client(), cluster.client()];
       const [one, two] = [slow.barrier('b', { parties: 2 }), other.barrier('b', { parties: 2 })];
+      expect(String(await cluster.errorOf(one.enter({ wait: 100 })))).to.include('not all parties have arrived');
       await cluster.done(Promise.all([one.enter(), two.enter()]));
       const leaving = one.leave({ wait: 500 });
       await cluster.clock.advance(200);
@@ -204,6 +205,31 @@ for (const version of [10, 11])
   });
 
 describe('setQuotas', () => {
+  it('keeps the new default of sessionRequests if it is the first command', async () => {
+    await using cluster = await ClientCluster.at(11);
+    const client = cluster.client();
+    const { quotas } = await cluster.done(client.quotas());
+    await cluster.done(client.setQuotas({ ...quotas, sessions: 5 }));
+    expect((await cluster.done(client.quotas())).quotas).to.include({ sessions: 5, sessionRequests: 65_536 });
+  });
+
+  it('ends no wait for which a session is lacking after an outage', async () => {
+    await using cluster = await ClientCluster.at(11);
+    const [client, other] = [cluster.client(), cluster.client()];
+    await cluster.done(other.setQuotas({ ...(await cluster.done(other.quotas())).quotas, sessions: 2 }));
+    const held = await cluster.done(other.acquire('x'));
+    const waiting = outcomeOf(client.acquire('x'));
+    await cluster.clock.advance(500);
+    const heal = cluster.cutOff(client);
+    await cluster.clock.advance(20_000);
+    const last = await cluster.done(other.session());
+    heal();
+    await cluster.clock.advance(20_000);
+    expect(waiting.isOpen).to.equal(true);
+    await cluster.done(Promise.all([last.close(), held.release()]));
+    await cluster.until(() => waiting.value?.isHeld, 'the waiter is served', 5_000);
+  });
+
   it('refuses a part of the quotas, which would set the others to 0', async () => {
     await using cluster = await ClientCluster.at(11);
     const client = cluster.client();

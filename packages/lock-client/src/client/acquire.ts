@@ -1,7 +1,7 @@
 import { raceAbort } from '@lolraft/raft-core/internal';
 import type { Hold } from './hold.js';
 import { LinkedSignal } from './linked-signal.js';
-import { isOutage, SessionExpiredError } from './lock-error.js';
+import { isOutage, QuotaExceededError, SessionExpiredError } from './lock-error.js';
 import { type AcquireOptions, checkWait } from './options.js';
 import type { ClientSession } from './sessions/client-session.js';
 import type { SessionPool } from './sessions/session-pool.js';
@@ -30,7 +30,7 @@ export async function acquire(
   using linked = options.signal && new LinkedSignal(options.signal);
   const signal = linked?.signal;
   const request = { until: clock.now() + wait, signal, atLeastFor, order: nextOrder() };
-  for (;;) {
+  for (let isRequeued = false; ; isRequeued = true) {
     try {
       const session = await raceAbort(sessionOf(), signal);
       if (pool.requeued.areAny) await pool.requeued.inOrder(request.order);
@@ -38,7 +38,9 @@ export async function acquire(
     } catch (error) {
       pool.requeued.orders.delete(request.order);
       const mayRetry = options.session === undefined && pool.hasReachedCluster && clock.now() < request.until;
-      if (!mayRetry || !(error instanceof SessionExpiredError || isOutage(error))) throw error;
+      // After an outage, sessions that have yet to expire may fill the quota.
+      const lacksSession = isRequeued && error instanceof QuotaExceededError && error.quota === 'sessions';
+      if (!mayRetry || !(error instanceof SessionExpiredError || isOutage(error) || lacksSession)) throw error;
       pool.requeued.orders.add(request.order);
       pool.delayOpening();
     }

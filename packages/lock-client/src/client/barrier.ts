@@ -1,7 +1,7 @@
 import { type Clock, InvalidArgumentError } from '@lolraft/raft-core';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { Acquired } from './acquire.js';
-import { NotHeldError } from './lock-error.js';
+import { NotAcquiredError, NotHeldError } from './lock-error.js';
 import { checkWait } from './options.js';
 
 export interface BarrierWait {
@@ -79,7 +79,10 @@ export class ClientBarrier implements Barrier {
     if (this.#entered?.hold.isHeld === true) throw new InvalidArgumentError(`barrier ${this.name} is entered already`);
     await this.#runExclusively(async () => {
       this.#hasLeft = false;
-      this.#entered = await this.#acquire(options);
+      this.#entered = await this.#acquire(options).catch((error: unknown) => {
+        if (!(error instanceof NotAcquiredError)) throw error;
+        throw new NotAcquiredError(this.name, `not all parties have arrived at ${this.name}`);
+      });
     });
   }
 

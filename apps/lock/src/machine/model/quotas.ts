@@ -33,6 +33,12 @@ export const DEFAULT_QUOTAS: Quotas = {
 /** The defaults before `Upgrade`. Old logs must replay with them. */
 export const FORMER_QUOTAS: Quotas = { ...DEFAULT_QUOTAS, sessionRequests: 1_024 };
 
+/** What `Upgrade` makes of a namespace's quotas. One with a quota of its own has stored all, also former defaults. */
+export function upgradedQuotas(quotas: Quotas): Quotas {
+  const isFormer = quotas.sessionRequests === FORMER_QUOTAS.sessionRequests;
+  return isFormer ? { ...quotas, sessionRequests: DEFAULT_QUOTAS.sessionRequests } : quotas;
+}
+
 /** The upper bound of each quota. */
 export const MAX_QUOTAS: Quotas = {
   sessions: 1_000_000,

@@ -1,5 +1,5 @@
 import type { SetQuotas } from '../model/commands.js';
-import { DEFAULT_QUOTAS, FORMER_QUOTAS, MAX_NAMESPACES } from '../model/quotas.js';
+import { MAX_NAMESPACES, upgradedQuotas } from '../model/quotas.js';
 import type { SetQuotasResult, UpgradeResult } from '../model/results.js';
 import { exceeded, type Step } from './step.js';
 
@@ -12,12 +12,9 @@ export function setQuotas({ store }: Step, { namespace: name, quotas }: SetQuota
   return { type: 'quotasSet' };
 }
 
-/** A namespace with one quota of its own stores all. So a stored former default becomes the new one too. */
 export function upgrade({ store }: Step): UpgradeResult {
-  const { sessionRequests } = DEFAULT_QUOTAS;
   for (const namespace of store.isUpgraded ? [] : [...store.trees.namespaces.values()])
-    if (namespace.quotas?.sessionRequests === FORMER_QUOTAS.sessionRequests)
-      store.putNamespace({ ...namespace, quotas: { ...namespace.quotas, sessionRequests } });
+    if (namespace.quotas !== undefined) store.putNamespace({ ...namespace, quotas: upgradedQuotas(namespace.quotas) });
   store.isUpgraded = true;
   return { type: 'upgraded' };
 }

@@ -34,6 +34,8 @@ export class SessionPool {
   /** Expired sessions whose work has ended, and whose close the cluster has not acknowledged. */
   readonly #unclosed = new Set<ClientSession>();
   #delay: Promise<void> | undefined;
+  /** The delays since a session was opened. */
+  #failures = 0;
   #order = 0;
   #opening = 0;
   #isClosed = false;
@@ -121,6 +123,7 @@ export class SessionPool {
       if (signal?.aborted === true) throw new AbortedError('unknown', signal.reason);
       if (!this.#isOpen()) throw new ClosedError('the client', 'unknown');
       this.hasReachedCluster = true;
+      this.#failures = 0;
       const info = { idBytes, namespace, owner, ttl: response.ttl - grace, grace };
       // If the response took longer than the TTL, open the session again, which renews it.
       if (new LeaseTime(sentAt, info.ttl).isOver(clock.now())) continue;
@@ -163,7 +166,7 @@ export class SessionPool {
   /** Call it before a retry in a new session. New calls wait too, so they do not overtake those that are retried. */
   delayOpening(): void {
     const { clock, calls } = this.deps;
-    this.#delay ??= pause(clock, 1, calls.closed.signal).then(() => (this.#delay = undefined));
+    this.#delay ??= pause(clock, ++this.#failures, calls.closed.signal).then(() => (this.#delay = undefined));
   }
 
   /**
