@@ -11,7 +11,7 @@ export type { ShardedNode, ShardedStartOptions } from './sharded-app/node.js';
 export * from './client.js';
 
 // Runs and calls a `RaftApp`.
-export { RaftAppClient } from './raft-app/client.js';
+export { RaftAppClient } from '@lolraft/raft-client';
 export type { GroupContext, RaftAppContext, RaftAppFactory } from './raft-app/factory.js';
 export type { CreateGroupOptions, GroupChangeOptions } from './groups/options.js';
 export type { RaftAppNode, RaftAppStartOptions } from './raft-app/node.js';

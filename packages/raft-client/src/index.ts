@@ -11,6 +11,7 @@ export {
   type WatchOptions,
   type WriteOptions,
 } from './raft-client.js';
+export { RaftAppClient } from './raft-app-client.js';
 export type { BackoffOptions, RaftClientOptions } from './options.js';
 
 // The options of its calls.

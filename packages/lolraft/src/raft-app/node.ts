@@ -1,3 +1,4 @@
+import { RaftAppClient } from '@lolraft/raft-client';
 import { DEFAULT_GROUP, type HostedGroup, InvalidArgumentError, type RaftNode } from '@lolraft/raft-core';
 import type { Groups } from '../groups/groups.js';
 import { openGroups, openStagedGroups } from '../groups/open-groups.js';
@@ -6,7 +7,6 @@ import { AppFolders } from '../node/app-folders.js';
 import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import type { NodeHealth } from '../node/start-host.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
-import { RaftAppClient } from './client.js';
 import { type GroupContext, type Instance, openInstance, type RaftAppFactory } from './factory.js';
 
 export interface RaftAppStartOptions<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends NodeOptions {

@@ -94,6 +94,9 @@ export interface AppComparison {
  * The node never calls two of `apply` and `install` at once; `query` sees only states between batches.
  */
 export interface RaftApp {
+  /** The highest version of the app that this build can run: a whole number. Default: 0. */
+  readonly version?: number | undefined;
+
   /**
    * Applies committed commands in order and returns one response for each. Must be deterministic: the same commands
    * give the same state and responses on every replica. They may depend on `time`, but not on clocks, randomness or

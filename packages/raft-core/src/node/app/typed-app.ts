@@ -23,6 +23,8 @@ export interface TypedCommand<C> extends CommandContext {
 
 /** A state machine over values instead of bytes. The contract of `RaftApp` applies. */
 export interface TypedApp<C, R, Q = C, A = R> {
+  /** See `RaftApp.version`. */
+  readonly version?: number | undefined;
   /**
    * A thrown `AppError` goes to the command's writer with its `outcome`, and the state is not rolled back. A response
    * that cannot be encoded becomes an `AppError` with the outcome `unknown`. Any other error stops the group on this
@@ -54,6 +56,7 @@ export const TYPED_APP_RULES = {
   query: 'own',
   install: 'own',
   validate: 'own',
+  version: 'forward',
   snapshot: 'forward',
   fold: 'forward',
   wantsSnapshot: 'forward',

@@ -1,6 +1,7 @@
-import type { CallerOptions, RaftClient, ReadOptions } from '@lolraft/raft-client';
 import type { AppCodec, WriteResult } from '@lolraft/raft-core';
 import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
+import type { CallerOptions } from './calls/calls.js';
+import type { RaftClient, ReadOptions } from './raft-client.js';
 
 /** Calls a `RaftApp` in the types of its codec. It finds and follows the leader, and retries calls if that is safe. */
 export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
