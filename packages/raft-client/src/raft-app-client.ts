@@ -1,4 +1,4 @@
-import type { AppCodec, WriteResult } from '@lolraft/raft-core';
+import type { AppCodec, ChangedMembership, WriteResult } from '@lolraft/raft-core';
 import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
 import type { CallerOptions } from './calls/calls.js';
 import type { RaftClient, ReadOptions } from './raft-client.js';
@@ -32,6 +32,11 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
   async read(query: Q, options?: ReadOptions): Promise<A> {
     const { value } = await this.client.read(this.#codec.query.encode(query), options);
     return this.#codec.answer.decode(value);
+  }
+
+  /** See `RaftClient.raiseAppVersion`. */
+  raiseAppVersion(version: number, options?: CallerOptions): Promise<ChangedMembership> {
+    return this.client.raiseAppVersion(version, options);
   }
 
   /**

@@ -33,6 +33,7 @@ import {
   waitFor,
   warnOfUnknownOptions,
 } from '@lolraft/raft-core/client/internal';
+import { raiseAppVersion } from './app-version.js';
 import { AddressBook } from './leader/address-book.js';
 import {
   type AddReplicaOptions,
@@ -547,6 +548,16 @@ export class RaftClient implements AsyncDisposable {
     const request = { type: 'raiseClusterVersion', group: this.#options.group, version, expected } as const;
     const response = await this.#toLeader(request, caller, false);
     return { index: response.index };
+  }
+
+  /**
+   * Raises the version of the app that is in force in this group: see `RaftApp.version`. There is no way back. It needs
+   * the role `admin`, and is safe to repeat.
+   * @throws {RaftError} `AppVersionError` unless every member responds and states at least that version.
+   */
+  async raiseAppVersion(version: number, options: CallerOptions = {}): Promise<ChangedMembership> {
+    warnOfUnknownOptions('RaftClient.raiseAppVersion', options, CALLER_OPTIONS);
+    return raiseAppVersion(this, this.#options.group, version, options);
   }
 
   /**

@@ -25,6 +25,7 @@ export {
   ChangeInProgressError,
   ClosedError,
   ClusterVersionError,
+  AppVersionError,
   ConfigurationChangedError,
   CorruptionError,
   DataLossError,
@@ -98,3 +99,4 @@ export { warnOnce } from './internal/warn-once.js';
 export { Dialler, SLOW_DIAL_MS, SlowDialError, SURVEY_TIMEOUT_MS } from './node/calls/dialler.js';
 export type { ClientDialOptions, EarlyCall } from './ports/client-dial.js';
 export { toMilliseconds } from './input/duration.js';
+export { APP_VERSION_SERVICE, checkWantedAppVersion } from './model/app-version.js';

@@ -120,6 +120,7 @@ export {
   QuorumAtRiskError,
   LearnerBehindError,
   ClusterVersionError,
+  AppVersionError,
   TransferFailedError,
   SnapshotStoreError,
   SnapshotNotFoundError,

@@ -11,6 +11,8 @@ export {
   verifyAnyBackup,
 } from './node/snapshots/format/groups-backup.js';
 export { readSessionTable } from './node/snapshots/format/read-session-table.js';
+export { APP_VERSION_SINCE, checkAppVersion, withAppVersion } from './model/app-version.js';
+export { statedVersionOf } from './node/app/app-version.js';
 export { classifyBatch } from './node/group/classify-batch.js';
 export { bootstrapConfiguration, isBootstrapRecord, clusterIdOf } from './node/bootstrap/bootstrap.js';
 export { decodeStoreNotes } from './model/store-notes.js';

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { appVersionCommand } from './versions/app-version.js';
 import type { Calls } from '../command.js';
 import { changeCommands } from './members/change-commands.js';
 import { completeRestoreCommand } from './members/group-restore.js';
@@ -25,6 +26,7 @@ export function onlineCommands(calls: Calls): Command[] {
     transferCommand(calls),
     ...settingsCommands(calls),
     versionCommand(calls),
+    appVersionCommand(calls),
     shardsCommand(calls),
     snapshotCommand(calls),
     completeRestoreCommand(calls),

@@ -12,7 +12,10 @@ import {
 import {
   areComparable,
   checkAt,
+  checkAppVersion,
   classifyBatch,
+  statedVersionOf,
+  withAppVersion,
   readSessionTable,
   ResultDigest,
   sizeText,
@@ -81,6 +84,8 @@ export async function replayBundle(
   }
   let { index, term, time } = header;
   const backup = { index, term, time, read };
+  const stated = statedVersionOf(app);
+  checkAppVersion(header.configuration, stated);
   await app.install(backup);
   const readSessions = (): Promise<SessionTable> =>
     readSessionTable(storedSessions, header.configuration, systemClock());
@@ -104,6 +109,7 @@ export async function replayBundle(
     signal.throwIfAborted();
     onProgress(`replaying the log: ${index - header.index} of ${bundle.lastIndex - header.index} entries`);
     const { decisions, commands } = classifyBatch(sessions, batch);
+    checkAppVersion(sessions, stated);
     let next = 0;
     // One command at a time: all members must get the same bytes, and SQLite would divide a batch by the clock.
     for (const [offset, decision] of decisions.entries()) {
@@ -132,7 +138,8 @@ export async function replayBundle(
     app.snapshot?.() ?? app.fold?.(backup, commandsOf(bundle.entries(header.index), await readSessions(), signal));
   if (state === undefined) throw new InvalidArgumentError('this app takes no snapshots');
   try {
-    const newHeader = { ...header, index, term, time, results: undefined, checks: undefined };
+    const configuration = withAppVersion(header.configuration, sessions.appVersion);
+    const newHeader = { ...header, configuration, index, term, time, results: undefined, checks: undefined };
     const bytes = encodeResource(newHeader, encodeSessions(sessions.freeze()), shown('saving', state.read()));
     await writeFile(file, bytes, { mode: 0o600 });
   } finally {

@@ -67,6 +67,10 @@ export interface Identity {
   readonly initialMembers?: readonly NodeId[] | undefined;
   /** The version of the cluster that the group belongs to, or `new` while that has not begun. Default: the floor. */
   readonly clusterVersion?: (() => number | 'new') | undefined;
+  /** See `RaftApp.version`. Default: 0. */
+  readonly appVersion?: number | undefined;
+  /** The highest app version with which the group may begin. Default: no limit. */
+  readonly firstAppVersion?: (() => number) | undefined;
   /** See `RaftApp.commandAfterRestore`. */
   readonly commandAfterRestore?: ((term: number) => RestoreCommand) | undefined;
   /** Whether that command depends on the app's state: see `RaftApp.previewLog`. */

@@ -52,6 +52,8 @@ export interface Configuration {
   readonly removals?: readonly Removal[];
   /** Governs entries, snapshots and wire; raised explicitly once every member supports the new one (rule 20). */
   readonly clusterVersion: number;
+  /** The version of the app that is in force: see `RaftApp.version`. Absent: 0. */
+  readonly appVersion?: number;
   /** Overrides of `DEFAULT_GROUP_SETTINGS`. */
   readonly settings?: Partial<GroupSettings>;
 }
@@ -164,6 +166,8 @@ export function validateConfiguration(configuration: Configuration): Configurati
   }
   if (!Number.isSafeInteger(configuration.clusterVersion) || configuration.clusterVersion < 1)
     fail('clusterVersion is not a positive integer');
+  const { appVersion = 0 } = configuration;
+  if (!Number.isSafeInteger(appVersion) || appVersion < 0) fail('appVersion is no whole number');
   checkGroupSettings(configuration.settings ?? {});
   return configuration;
 }
@@ -199,6 +203,7 @@ function plainRemoval({ id, time, generation, store, returned }: Removal): Remov
 export function plainConfiguration(configuration: Configuration): object {
   return {
     clusterVersion: configuration.clusterVersion,
+    ...(configuration.appVersion !== undefined && { appVersion: configuration.appVersion }),
     voters: configuration.voters.map(plainMember),
     outgoing: configuration.outgoing.map(plainMember),
     learners: configuration.learners.map(plainMember),
@@ -230,6 +235,7 @@ export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' 
       throw new TypeError('settings is not an object');
     const plain: Configuration = {
       clusterVersion: parsed['clusterVersion'] as number,
+      ...(parsed['appVersion'] !== undefined && { appVersion: parsed['appVersion'] as number }),
       voters: list('voters'),
       outgoing: list('outgoing'),
       learners: list('learners'),

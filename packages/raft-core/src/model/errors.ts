@@ -43,6 +43,7 @@ export type Outcome = 'not_applied' | 'unknown';
  * - `CONFIGURATION_CHANGED`: The configuration is not the `expected` one. Read it again.
  * - `TRANSFER_FAILED`: The other node did not become leader. Retry.
  * - `CLUSTER_VERSION`: A member's build does not know the cluster version. Upgrade that member.
+ * - `APP_VERSION`: The app's version was not raised, because a member lacks it or does not respond. Deploy it there.
  * - `STORAGE_LOCKED`: Another process has the data directory open. Give each node its own.
  * - `IDENTITY_MISMATCH`: A data directory, peer or client belongs to another cluster or node.
  * - `STORE_REFUSED`: The cluster knows another data directory under this node's id, or this one is an old copy. The
@@ -55,7 +56,7 @@ export type Outcome = 'not_applied' | 'unknown';
  * - `DATA_LOSS`: A member has committed entries that the leader lacks, because a majority of the data directories was
  *   lost or put back from old copies. The leader has stopped.
  * - `STORAGE_FORMAT`: The data directory has a newer format, or was not created by lol.
- * - `UNKNOWN_ENTRY`: The log has an entry of a newer build. Upgrade this node.
+ * - `UNKNOWN_ENTRY`: The log has an entry of a newer build, of lol or of the app. Upgrade this node.
  * - `SNAPSHOT_STORE`: The snapshot store has failed, or is unreachable.
  * - `SNAPSHOT_NOT_FOUND`: The snapshot that a tag names does not exist.
  * - `SNAPSHOT_EXISTS`: A snapshot of this name was written before. Names are used once.
@@ -99,6 +100,7 @@ export type ErrorCode =
   | 'QUORUM_AT_RISK'
   | 'LEARNER_BEHIND'
   | 'CLUSTER_VERSION'
+  | 'APP_VERSION'
   | 'TRANSFER_FAILED'
   | 'SNAPSHOT_STORE'
   | 'SNAPSHOT_NOT_FOUND'
@@ -464,6 +466,13 @@ export class LearnerBehindError extends RaftError {
 export class ClusterVersionError extends RaftError {
   constructor(message: string, outcome: Outcome = 'not_applied') {
     super('CLUSTER_VERSION', message, { outcome });
+  }
+}
+
+/** A raise of the app's version is refused, or the raise under which a command was validated has been overwritten. */
+export class AppVersionError extends RaftError {
+  constructor(message: string) {
+    super('APP_VERSION', message, { outcome: 'not_applied' });
   }
 }
 

@@ -1,3 +1,4 @@
+import { checkWantedAppVersion, withAppVersion } from './app-version.js';
 import {
   checkPriority,
   findMember,
@@ -50,12 +51,14 @@ export type MemberChange =
     }
   | { readonly type: 'prioritize'; readonly id: NodeId; readonly priority: number };
 
-/** A change of the group settings or the cluster version. It cannot be combined with others, and affects no quorum. */
+/** A change of the group settings or of a version. It cannot be combined with others, and affects no quorum. */
 export type AgreementChange =
   /** Changes the named settings from this entry on. */
   | { readonly type: 'settings'; readonly settings: Partial<GroupSettings> }
   /** Raises the cluster version, irreversibly (rule 20). */
-  | { readonly type: 'clusterVersion'; readonly version: number };
+  | { readonly type: 'clusterVersion'; readonly version: number }
+  /** Raises the version of the app, irreversibly. */
+  | { readonly type: 'appVersion'; readonly version: number };
 
 /** Any change to a configuration. */
 export type ConfigurationChange = MemberChange | AgreementChange;
@@ -190,13 +193,13 @@ export function goalOf(configuration: Configuration, changes: readonly Configura
   if (isJoint(configuration)) throw new InvalidArgumentError('the configuration is joint: a change is under way');
   const [first] = changes;
   if (first === undefined) throw new InvalidArgumentError('no change was requested');
-  if (first.type === 'settings' || first.type === 'clusterVersion') {
+  if (isAgreementChange(first)) {
     if (changes.length > 1) throw new InvalidArgumentError(`${first.type} cannot be combined with other changes`);
     return { configuration: applyAgreementChange(configuration, first), renewed: new Map() };
   }
   const draft = new Draft(configuration);
   for (const change of changes) {
-    if (change.type === 'settings' || change.type === 'clusterVersion')
+    if (isAgreementChange(change))
       throw new InvalidArgumentError(`${change.type} cannot be combined with other changes`);
     draft.apply(change);
   }
@@ -260,9 +263,19 @@ function checkAddresses(before: Configuration, goal: Configuration, changes: rea
   }
 }
 
+function isAgreementChange(change: ConfigurationChange): change is AgreementChange {
+  return change.type === 'settings' || change.type === 'clusterVersion' || change.type === 'appVersion';
+}
+
 /** @throws {InvalidArgumentError} if the change is invalid or needs a later cluster version. */
 function applyAgreementChange(configuration: Configuration, change: AgreementChange): Configuration {
-  const { clusterVersion } = configuration;
+  const { clusterVersion, appVersion = 0 } = configuration;
+  if (change.type === 'appVersion') {
+    checkWantedAppVersion(change.version);
+    if (change.version < appVersion)
+      throw new InvalidArgumentError(`app version ${appVersion} is in force: there is no way back to ${change.version}`);
+    return withAppVersion(configuration, change.version);
+  }
   if (change.type === 'clusterVersion') {
     const { version } = change;
     if (!Number.isSafeInteger(version) || version < 1)
@@ -288,8 +301,9 @@ function withSettings(configuration: Configuration, settings: Configuration['set
   return settings === undefined ? rest : { ...rest, settings };
 }
 
-/** Whether the settings and the cluster version are equal. */
+/** Whether the settings and the versions are equal. */
 function sameAgreement(a: Configuration, b: Configuration): boolean {
+  if (a.appVersion !== b.appVersion) return false;
   const [before, after] = [settingsOf(a), settingsOf(b)];
   return a.clusterVersion === b.clusterVersion && GROUP_SETTING_NAMES.every((name) => before[name] === after[name]);
 }
@@ -346,7 +360,7 @@ export function nextStep(
     return { type: 'reached' };
   const bound = (member: Member): Member => withStore(member, findMember(current, member.id)?.store);
   const next = {
-    ...withSettings(current, goal.configuration.settings),
+    ...withAppVersion(withSettings(current, goal.configuration.settings), goal.configuration.appVersion),
     clusterVersion: goal.configuration.clusterVersion,
     voters: goal.configuration.voters.map(bound),
     learners: goal.configuration.learners.map(bound),

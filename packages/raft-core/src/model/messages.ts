@@ -284,6 +284,8 @@ export const PeerTopic = {
   IsConnected: 5,
   /** Asks the leader's app to read the sender's description again. It has no response. */
   DescriptionChanged: 6,
+  /** The `RaftApp.version` that the receiver states, in decimal digits. */
+  AppVersion: 7,
 } as const;
 
 /** Largest payload of a `PeerRequest` or `PeerResponse`, in bytes. */

@@ -537,6 +537,10 @@ export interface NodeStatus {
   readonly snapshot: SnapshotStatus;
   /** The cluster version of the configuration in effect. It decides which formats the group may write. */
   readonly clusterVersion: number;
+  /** The version of the app that is in force, by the last committed configuration. Absent: 0. */
+  readonly appVersion?: number;
+  /** The `RaftApp.version` of this node's build. Absent: 0. */
+  readonly statedAppVersion?: number;
   /** The members, by the newest configuration in the log. */
   readonly membership: MembershipStatus;
   /** Suspicion of the leader, in phi (Hayashibara et al. 2004). Undefined on the leader, or if no leader is known. */

@@ -194,6 +194,11 @@ export class RaftNode<C, R, Q = C, A = R> {
     return this.#group.raiseClusterVersion(version, options);
   }
 
+  /** See `RaftGroup.raiseAppVersion`. */
+  raiseAppVersion(version: number, options?: TuneOptions): Promise<ChangedMembership> {
+    return this.#group.raiseAppVersion(version, options);
+  }
+
   status(): NodeStatus {
     return this.#group.status();
   }

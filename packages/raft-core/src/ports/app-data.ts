@@ -6,6 +6,11 @@ export interface AppliedCommand {
   readonly term: number;
   /** Log time in milliseconds: elapsed leadership, equal on every replica, never a wall clock. */
   readonly time: number;
+  /**
+   * The version of the app that is in force at this entry, equal on every replica: see `RaftApp.version`. A node always
+   * sets it. In a command that a test has built, absent means 0.
+   */
+  readonly appVersion?: number;
   /** A view into the log. Copy it to keep it after the call. */
   readonly payload: Uint8Array;
 }

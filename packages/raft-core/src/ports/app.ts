@@ -15,6 +15,8 @@ export interface ValidationInfo {
    * only after it is raised (rule 20).
    */
   readonly clusterVersion: number;
+  /** The version of the app in force. The command is applied under this one or a higher one. A node always sets it. */
+  readonly appVersion?: number;
 }
 
 /**
@@ -94,7 +96,11 @@ export interface AppComparison {
  * The node never calls two of `apply` and `install` at once; `query` sees only states between batches.
  */
 export interface RaftApp {
-  /** The highest version of the app that this build can run: a whole number. Default: 0. */
+  /**
+   * The highest version of the app that this build can run: a whole number, read once at the start. Default: 0.
+   * `validate` and `apply` get the version in force as `appVersion`, which only `raiseAppVersion` changes. A build
+   * below that stops with `UnknownEntryError`.
+   */
   readonly version?: number | undefined;
 
   /**

@@ -52,7 +52,11 @@ export class SessionTable {
   #currentIndex = 0;
   #settings: GroupSettings;
 
-  constructor(settings: GroupSettings) {
+  /** The version of the app as of the last entry passed to `judge`. Like the settings, it comes with configurations. */
+  appVersion: number;
+
+  constructor(settings: GroupSettings, appVersion = 0) {
+    this.appVersion = appVersion;
     this.#settings = settings;
   }
 

@@ -2349,6 +2349,7 @@ export namespace lol {
              * - 4: the sender is empty, and asks the leader to renew it. The response is the text of a refusal, or empty.
              * - 5: the payload is a store id. The response has a payload only if the receiver is connected to that store.
              * - 6: the leader's app should request topic 1 from the sender again. The response has no payload.
+             * - 7: the version that the receiver's app states, in decimal digits.
              */
             topic: number;
 
@@ -2391,6 +2392,7 @@ export namespace lol {
                  * - 4: the sender is empty, and asks the leader to renew it. The response is the text of a refusal, or empty.
                  * - 5: the payload is a store id. The response has a payload only if the receiver is connected to that store.
                  * - 6: the leader's app should request topic 1 from the sender again. The response has no payload.
+                 * - 7: the version that the receiver's app states, in decimal digits.
                  */
                 topic?: (number|null);
 
@@ -7473,6 +7475,12 @@ export namespace lol {
             /** How many groups the host runs, if several. */
             groupCount?: (number|null);
 
+            /** The version of the app that is in force, and the one that the node's build states. */
+            appVersion: number;
+
+            /** NodeStatus statedAppVersion. */
+            statedAppVersion: number;
+
             /**
              * Encodes the specified NodeStatus message. Does not implicitly {@link lol.v1.NodeStatus.verify|verify} messages.
              * @param message NodeStatus message or plain object to encode
@@ -7596,6 +7604,12 @@ export namespace lol {
                 /** How many groups the host runs, if several. */
                 groupCount?: (number|null);
 
+                /** The version of the app that is in force, and the one that the node's build states. */
+                appVersion?: (number|null);
+
+                /** NodeStatus statedAppVersion */
+                statedAppVersion?: (number|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
@@ -7635,6 +7649,8 @@ export namespace lol {
               ready?: boolean|null;
               lastMigration?: lol.v1.LastMigration.$Shape|null;
               groupCount?: number|null;
+              appVersion?: number|null;
+              statedAppVersion?: number|null;
               $unknowns?: Uint8Array[];
             };
         }

@@ -3228,6 +3228,8 @@ class lol_v1_NodeStatus {
     this.ready = null;
     this.lastMigration = null;
     this.groupCount = null;
+    this.appVersion = 0;
+    this.statedAppVersion = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -3266,6 +3268,8 @@ class lol_v1_NodeStatus {
     if ((v = m.ready) != null) w.uint32(256).bool(v);
     if ((v = m.lastMigration) != null) lol_v1_LastMigration.encode(v, w.uint32(266).fork(), depth + 1).ldelim();
     if ((v = m.groupCount) != null) w.uint32(320).uint32(v);
+    if ((v = m.appVersion) != null && v !== 0) w.uint32(328).uint32(v);
+    if ((v = m.statedAppVersion) != null && v !== 0) w.uint32(336).uint32(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -3307,6 +3311,8 @@ class lol_v1_NodeStatus {
         case 256: m.ready = r.bool(); break;
         case 266: m.lastMigration = lol_v1_LastMigration.decode(r, r.size(), depth + 1, m.lastMigration); break;
         case 320: m.groupCount = r.uint32(); break;
+        case 328: m.appVersion = r.uint32(); break;
+        case 336: m.statedAppVersion = r.uint32(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

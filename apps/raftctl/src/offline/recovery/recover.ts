@@ -32,6 +32,7 @@ import {
   checkVersion,
   decodeConfiguration,
   encodeConfiguration,
+  withAppVersion,
   findMember,
   importSnapshot,
   isBlank,
@@ -234,6 +235,7 @@ function recoveredConfiguration(
     ...(all.length === 0 ? undefined : { removed: all }),
     ...(former.removals && { removals: former.removals }),
     clusterVersion: former.clusterVersion,
+    ...(former.appVersion !== undefined && { appVersion: former.appVersion }),
     ...(former.settings === undefined ? undefined : { settings: former.settings }),
   });
 }
@@ -264,12 +266,12 @@ async function copySnapshot(
   );
 }
 
-/** The members of the first configuration, with the settings and cluster version of the second. */
+/** The members of the first configuration, with the settings and versions of the second. */
 function withSettingsOf(
-  { settings: _, ...members }: Configuration,
-  { clusterVersion, settings }: Configuration,
+  { settings: _, appVersion: _later, ...members }: Configuration,
+  { clusterVersion, appVersion, settings }: Configuration,
 ): Configuration {
-  return { ...members, clusterVersion, ...(settings === undefined ? undefined : { settings }) };
+  return withAppVersion({ ...members, clusterVersion, ...(settings && { settings }) }, appVersion);
 }
 
 /** The same entries, in which each configuration has the members of `configuration`. */

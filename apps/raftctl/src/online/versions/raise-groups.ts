@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli';
 import { wholeNumber } from '@lolraft/cli/internal';
 import { groupsText } from '@lolraft/raft-client/internal';
-import { InvalidArgumentError, type MemberStatus, type NodeStatus, RaftError } from '@lolraft/raft-core';
+import { type ErrorCode, InvalidArgumentError, type MemberStatus, type NodeStatus, RaftError } from '@lolraft/raft-core';
 import { CLUSTER_VERSION_MAX, hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { noteOneGroup } from '../one-group.js';
@@ -117,11 +117,13 @@ async function isConfirmed(call: RaiseCall, from: number, to: number): Promise<b
 /**
  * Follows the groups while they come and go. `groups.first` comes last, so it has a version only once the others have
  * it. A group that was created just before that has inherited the former version, so they are listed once more.
+ * @param absence The code with which a leader refuses while a member is not connected.
  */
-async function inEachGroup(
+export async function inEachGroup(
   groups: ClusterGroups,
   { namedTimeout = BUSY.timeout }: OnlineCall,
   run: (group: string) => Promise<void>,
+  absence: ErrorCode = 'CLUSTER_VERSION',
 ): Promise<void> {
   const runIfExists = async (group: string): Promise<void> => {
     for (const deadline = performance.now() + namedTimeout; ; ) {
@@ -135,7 +137,7 @@ async function inEachGroup(
         if (!(await groups.list()).includes(group)) return;
         // A listed group that no host runs is being created. All members have passed the check, so one that is not
         // connected has a new leader, or restarts.
-        const isBusy = ['CHANGE_IN_PROGRESS', 'GROUP_NOT_FOUND', 'CLUSTER_VERSION'].includes(error.code);
+        const isBusy = ['CHANGE_IN_PROGRESS', 'GROUP_NOT_FOUND', absence].includes(error.code);
         if (!isBusy || performance.now() >= deadline)
           throw new RaftError(error.code, `group ${group}: ${error.message}. Run this again`, { cause: error });
       }

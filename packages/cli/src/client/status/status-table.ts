@@ -12,7 +12,7 @@ import {
   withAdvice,
   waitingNodeId,
 } from '@lolraft/raft-client/internal';
-import type { MembershipStatus } from '@lolraft/raft-core';
+import type { MembershipStatus, NodeStatus } from '@lolraft/raft-core';
 import { printable } from '@lolraft/raft-core/internal';
 import { memberRole, membershipLines } from './membership-text.js';
 import { peerLines } from './peer-table.js';
@@ -26,6 +26,7 @@ const HEADER = [
 const DEPLOY_COLUMNS = [
   ['READY', readinessText],
   ['MIGRATION', lastMigrationText],
+  ['APP VERSION', appVersionText],
 ] as const;
 /** Enough of a store's id to tell two apart. */
 const STORE_DIGITS = 8;
@@ -47,6 +48,10 @@ export function statusTable({ answers, best }: Survey): string {
     ...(membership === undefined ? [] : membershipLines(membership)),
     ...(best === undefined ? [] : peerLines(best)),
   ].join('\n');
+}
+
+function appVersionText({ appVersion = 0, statedAppVersion = 0 }: NodeStatus): string | undefined {
+  return appVersion === 0 && statedAppVersion === 0 ? undefined : `${appVersion}, states ${statedAppVersion}`;
 }
 
 function notesAt(endpoint: string | undefined, problems: readonly Problem[]): string[] {

@@ -1,3 +1,4 @@
+import { checkAppVersion } from '../../model/app-version.js';
 import type { Configuration } from '../../model/configuration.js';
 import { invariant } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
@@ -176,6 +177,8 @@ function campaignIfAllowed(s: ConsensusState): boolean {
 
 /** Raft §5.2. The self-vote counts, and the requests are sent, only once that vote is durable. */
 function campaign(s: ConsensusState, transfer: boolean, proposed?: Configuration): void {
+  // As leader, this node would commit a raise of the app's version that its build lacks.
+  checkAppVersion(s.configuration, s.identity.appVersion);
   s.role = 'candidate';
   s.votes = VOTES.empty;
   s.proposedRecord = proposed;

@@ -1,7 +1,7 @@
 import { EntryKind, type Proposal } from '../../model/entry.js';
 import { configurationEntry } from '../replication/append.js';
 import { hasEntries, recordToAppend } from '../identity/bootstrap.js';
-import { initialVersion, raised } from '../membership/raise.js';
+import { initialVersion, raised, withFirstAppVersion } from '../membership/raise.js';
 import type { ConsensusState } from '../state.js';
 
 /**
@@ -22,7 +22,8 @@ export function firstEntries(s: ConsensusState): Proposal[] {
   const first = isAfterRestore(s) ? s.identity.commandAfterRestore?.(s.term) : undefined;
   const isFirst = record !== undefined && !hasEntries(s);
   const base = record ?? s.configuration;
-  const configuration = raised(base, s.build, Math.max(isFirst ? initialVersion(s) : 0, first?.clusterVersion ?? 0));
+  const next = raised(base, s.build, Math.max(isFirst ? initialVersion(s) : 0, first?.clusterVersion ?? 0));
+  const configuration = isFirst ? withFirstAppVersion(s, next) : next;
   const entries = configuration === base && record === undefined ? [] : [configurationEntry(configuration)];
   if (first !== undefined && first.isVersionOnly !== true)
     entries.push({ ...NOOP, kind: EntryKind.Command, payload: first.payload });

@@ -1,3 +1,4 @@
+import { checkAppVersion } from '../../model/app-version.js';
 import type { Configuration } from '../../model/configuration.js';
 import { ClusterVersionError, type Outcome } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
@@ -26,6 +27,11 @@ export function checkVersionRaise(s: ConsensusState, configuration: Configuratio
       `not every member supports cluster version ${clusterVersion}: ${obstacles.join(', ')}`,
       outcome,
     );
+}
+
+/** Stops a build of the app that is below the committed version. @throws {UnknownEntryError} */
+export function checkCommittedAppVersion(s: Readonly<ConsensusState>): void {
+  checkAppVersion(s.configurations.at(s.commitIndex).configuration, s.identity.appVersion);
 }
 
 function describeBuild(id: NodeId, s: ConsensusState): string {

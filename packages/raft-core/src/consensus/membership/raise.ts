@@ -6,6 +6,7 @@
 //    pre-votes of the other initial members.
 // 3. If none of them knows a cluster, the group begins one, at the highest version that all its members support.
 // 4. A version is never lowered, and never exceeds a member's build that the leader knows.
+import { APP_VERSION_SINCE, withAppVersion } from '../../model/app-version.js';
 import type { Configuration } from '../../model/configuration.js';
 import { floorOf } from '../../model/versions.js';
 import { hasEntries } from '../identity/bootstrap.js';
@@ -25,6 +26,13 @@ export function raised(configuration: Configuration, build: ConsensusState['buil
 export function initialVersion(s: Readonly<ConsensusState>): number {
   const isNew = s.identity.clusterVersion?.() === 'new' && s.versionOfPeers === 0;
   return isNew ? sharedVersion(s, 0) : inheritedVersion(s);
+}
+
+/** The first configuration of a group, with the version of its app: see rule 5 in `app-version.ts`. */
+export function withFirstAppVersion(s: Readonly<ConsensusState>, configuration: Configuration): Configuration {
+  if (s.snapshot.tag !== undefined || configuration.clusterVersion < APP_VERSION_SINCE) return configuration;
+  const { appVersion = 0, firstAppVersion } = s.identity;
+  return withAppVersion(configuration, Math.min(appVersion, firstAppVersion?.() ?? Infinity));
 }
 
 /** The version of the group's cluster (rules 2 and 4). Absent members supported it when the cluster got it. */

@@ -1,3 +1,4 @@
+import { checkAppVersion } from '../../model/app-version.js';
 import { invariant } from '../../model/errors.js';
 import type { NodeId } from '../../model/ids.js';
 import type { SnapshotOffer } from '../../model/messages.js';
@@ -77,6 +78,7 @@ export function onSnapshotOffer(s: ConsensusState, from: NodeId, m: SnapshotOffe
     return;
   }
   checkVersion(record.configuration.clusterVersion, s.build);
+  checkAppVersion(record.configuration, s.identity.appVersion);
   const { fetching } = s;
   if (fetching === undefined || !shouldContinueFetch(s, fetching, from, record)) {
     s.fetching = { from, record, received: 0 };

@@ -1,3 +1,4 @@
+import { withAppVersion } from '../../model/app-version.js';
 import { RESTORE_TERM_GAP } from '../../consensus/election/first-entries.js';
 import { BLANK_CONFIGURATION, type Configuration } from '../../model/configuration.js';
 import { InvalidArgumentError } from '../../model/errors.js';
@@ -35,7 +36,8 @@ export async function prepareNewGroup(
   const { group, node, store } = owner;
   // Start blank if the bootstrap record names a data directory that this node has lost.
   const configuration = bindsAnother(initial, node, store) ? BLANK_CONFIGURATION : initial;
-  const restored = (header: ResourceHeader): Configuration => (isFixed ? withRevocations(initial, header) : initial);
+  const restored = (header: ResourceHeader): Configuration =>
+    withAppVersion(isFixed ? withRevocations(initial, header) : initial, header.configuration.appVersion);
   const snapshot =
     restore === undefined || snapshots === undefined || configuration === BLANK_CONFIGURATION
       ? initialSnapshotRecord(configuration)

@@ -1,5 +1,6 @@
 import { Consensus } from '../../consensus/consensus.js';
 import type { LogBase } from '../../consensus/log/log.js';
+import { checkCommittedAppVersion } from '../../consensus/membership/builds.js';
 import type { ConsensusOptions } from '../../consensus/options.js';
 import type { Identity } from '../../consensus/state.js';
 import type { EntryBatch } from '../../model/entry-batch.js';
@@ -58,6 +59,7 @@ export async function recoverConsensus(
         'the hard state is older than the log',
     );
   }
+  checkCommittedAppVersion(consensus.state);
   return consensus;
 }
 

@@ -5,6 +5,7 @@ import { TransferFailedError, type RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
 import type { ConfigurationChange } from '../../model/membership.js';
 import { resolveMember } from '../../model/replica-ids.js';
+import { checkAppVersionRaise } from '../app/app-version.js';
 import { bounded, errorBeforeStart, type Settle } from '../calls/bounded-call.js';
 import { notApplied, unknownOutcome } from '../calls/call-errors.js';
 import type { CallerOptions } from '../calls/call-options.js';
@@ -103,18 +104,27 @@ export class Administration {
       };
       this.#changes.set(id, bounded(clock, caller, 'unknown', { resolve, reject: fail }));
       const { state } = this.#deps.consensus;
-      const renewed = changes.filter((change) => change.type === 'renew');
-      if (renewed.length === 0 || state.leadership === undefined) {
+      const checks = state.leadership === undefined ? [] : changes.flatMap((change) => this.#askMembers(change) ?? []);
+      if (checks.length === 0) {
         this.#begin(id, changes, expected, force);
         return;
       }
-      // The result of the check holds only for the stores of this configuration.
-      const { index, configuration } = state.configurations.current;
-      Promise.all(renewed.map((each) => checkLost(this.#deps, resolveMember(membersOf(configuration), each.id)))).then(
+      // The result of the check holds only for the members and stores of this configuration.
+      const { index } = state.configurations.current;
+      Promise.all(checks).then(
         () => this.#changes.has(id) && this.#begin(id, changes, expected ?? index, force),
         (error: unknown) => this.#changes.get(id)?.reject(error as RaftError),
       );
     });
+  }
+
+  /** The check that a change needs before consensus gets it, if any. */
+  #askMembers(change: ConfigurationChange): Promise<unknown> | undefined {
+    const { configuration } = this.#deps.consensus.state;
+    if (change.type === 'renew') return checkLost(this.#deps, resolveMember(membersOf(configuration), change.id));
+    if (change.type !== 'appVersion') return undefined;
+    const isRaise = change.version > (configuration.appVersion ?? 0);
+    return isRaise ? checkAppVersionRaise(this.#deps, change.version) : undefined;
   }
 
   #begin(id: number, changes: readonly ConfigurationChange[], expected: number | undefined, force: boolean): void {

@@ -25,8 +25,12 @@ export function classifyBatch(table: SessionTable, batch: EntryBatch): Classifie
     const decision = table.judge(entry);
     decisions.push(decision);
     const { index, term, time, payload } = entry;
-    if (entry.kind === EntryKind.Configuration) table.configure(index, readConfiguration(payload).settings);
-    if (decision.type === 'apply') commands.push({ index, term, time, payload });
+    if (entry.kind === EntryKind.Configuration) {
+      const { settings, configuration } = readConfiguration(payload);
+      table.configure(index, settings);
+      table.appVersion = configuration.appVersion ?? 0;
+    }
+    if (decision.type === 'apply') commands.push({ index, term, time, appVersion: table.appVersion, payload });
   }
   return { decisions, commands };
 }

@@ -1,3 +1,4 @@
+import type { Configuration } from '../../model/configuration.js';
 import type { Consensus } from '../../consensus/consensus.js';
 import type { Effect, Refusal } from '../../consensus/effects.js';
 import { needsReserve } from '../../consensus/replication/needs-reserve.js';
@@ -7,6 +8,7 @@ import { copyForCall } from '../../model/copy-for-call.js';
 import type { EntryDraft } from '../../model/entry-draft.js';
 import { EntryKind, MAX_WINDOW, type Proposal } from '../../model/entry.js';
 import {
+  AppVersionError,
   ClusterVersionError,
   EntryTooLargeError,
   InternalError,
@@ -157,7 +159,7 @@ export class GroupWrites {
       const waits = acknowledge === 'apply' && host.forwarder?.readYourWrites === true;
       // Below the floor, the leader has the release before. Its app may raise the version for this command, and refuses
       // it until then. A remote caller retries by itself.
-      const mayRaise = origin === undefined && this.#clusterVersion < floorOf(this.#deps.consensus.state.build);
+      const mayRaise = origin === undefined && this.#versions.clusterVersion < floorOf(this.#deps.consensus.state.build);
       const result = mayRaise
         ? retryDuringChanges(host.clock, options, (remaining) => forward(request, remaining))
         : forward(request, options);
@@ -261,8 +263,8 @@ export class GroupWrites {
     return { session: id, index, ttl: sessionTtl, window: sessionWindow };
   }
 
-  get #clusterVersion(): number {
-    return this.#deps.consensus.state.configuration.clusterVersion;
+  get #versions(): Pick<Configuration, 'clusterVersion' | 'appVersion'> {
+    return this.#deps.consensus.state.configuration;
   }
 
   /** Copies the payload before it returns. */
@@ -273,7 +275,7 @@ export class GroupWrites {
     caller: WriteCaller,
   ): void {
     const settle = bounded(this.#deps.host.clock, options, 'unknown', this.#meter.begin(caller));
-    this.#proposals.queue(proposal, settle, acknowledge, this.#clusterVersion);
+    this.#proposals.queue(proposal, settle, acknowledge, this.#versions);
     this.#deps.wake();
   }
 
@@ -360,15 +362,16 @@ export class GroupWrites {
       this.#nextSpaceProbe = host.now() + options.electionTimeoutMax;
       const noop = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
       const ignore = (): void => undefined;
-      this.#proposals.queue(noop, { resolve: ignore, reject: ignore }, 'append', this.#clusterVersion);
+      this.#proposals.queue(noop, { resolve: ignore, reject: ignore }, 'append', this.#versions);
       this.#deps.wake();
     }
     return new StorageFullError(DISK_FULL_MESSAGE);
   }
 
   #refuseCommand(payload: Uint8Array): RaftError | undefined {
+    const { clusterVersion, appVersion = 0 } = this.#versions;
     try {
-      this.#deps.app.validate?.(payload, { clusterVersion: this.#clusterVersion });
+      this.#deps.app.validate?.(payload, { clusterVersion, appVersion });
     } catch (error) {
       return commandRefused(error);
     }
@@ -408,7 +411,7 @@ export class GroupWrites {
   ): readonly Effect[] {
     const evaluation = this.#evaluation;
     if (evaluation === undefined)
-      return this.#proposeDraft(this.#recheckClusterVersion(this.#proposals.takeQueued()), stepConsensus, failure);
+      return this.#proposeDraft(this.#recheckVersions(this.#proposals.takeQueued()), stepConsensus, failure);
     const refusal = failure ?? this.#deps.comparison.refusal;
     if (refusal !== undefined) this.#proposals.failQueued(() => notApplied(refusal));
     else if (!this.#isLeader) this.#proposals.failQueued(() => new NotLeaderError(this.#leaderElsewhere));
@@ -435,18 +438,24 @@ export class GroupWrites {
   }
 
   /**
-   * Refuses commands that were validated under a higher cluster version than the current one. The version drops if the
-   * entry that raised it is overwritten.
+   * Refuses commands that were validated under a higher version, of the cluster or the app, than the current one. A
+   * version drops if the entry that raised it is overwritten.
    */
-  #recheckClusterVersion(queued: PendingProposal[]): PendingProposal[] {
-    const version = this.#clusterVersion;
-    if (!queued.some(({ clusterVersion }) => clusterVersion > version)) return queued;
-    this.#proposals.draft.filter((at) => (queued[at]?.clusterVersion ?? 0) <= version);
+  #recheckVersions(queued: PendingProposal[]): PendingProposal[] {
+    const { clusterVersion, appVersion = 0 } = this.#versions;
+    const isAhead = ({ versions }: PendingProposal): boolean =>
+      versions.clusterVersion > clusterVersion || (versions.appVersion ?? 0) > appVersion;
+    if (!queued.some(isAhead)) return queued;
+    this.#proposals.draft.filter((at) => queued[at] === undefined || !isAhead(queued[at]));
     return queued.filter((proposal) => {
-      if (proposal.clusterVersion <= version) return true;
-      const message =
-        `the cluster version is ${version} again, ` + `and was ${proposal.clusterVersion} when the command came`;
-      this.#proposals.refuse(proposal, new ClusterVersionError(message));
+      if (!isAhead(proposal)) return true;
+      const was = proposal.versions;
+      const text = (now: number, then = 0): string => `version is ${now} again, and was ${then} when the command came`;
+      const error =
+        was.clusterVersion > clusterVersion
+          ? new ClusterVersionError(`the cluster ${text(clusterVersion, was.clusterVersion)}`)
+          : new AppVersionError(`the app ${text(appVersion, was.appVersion)}`);
+      this.#proposals.refuse(proposal, error);
       return false;
     });
   }

@@ -422,6 +422,17 @@ export class RaftGroup {
     return this.changeConfiguration([{ type: 'clusterVersion', version }], options);
   }
 
+  /**
+   * Raises the version of the app that is in force, at the leader, and waits for the commit. Builds that state a lower
+   * `RaftApp.version` stop afterwards. It is safe to repeat.
+   * @throws {AppVersionError} unless every member, learners too, responds and states at least that version.
+   * @throws {RaftError} `ClusterVersionError` below cluster version 11; otherwise as `changeMembership`.
+   */
+  raiseAppVersion(version: number, options: TuneOptions = {}): Promise<ChangedMembership> {
+    warnOfUnknownOptions('RaftGroup.raiseAppVersion', options, TUNE_OPTIONS);
+    return this.changeConfiguration([{ type: 'appVersion', version }], options);
+  }
+
   status(): NodeStatus {
     const { writes, writeBytes, reads } = this.#driver.pending;
     return groupStatus(this.#driver.consensus.state, {

@@ -1,3 +1,4 @@
+import type { ValidationInfo } from '../../ports/app.js';
 import { EntryDraft } from '../../model/entry-draft.js';
 import { ENTRY_HEADER_BYTES, type Proposal } from '../../model/entry.js';
 import type { RaftError } from '../../model/errors.js';
@@ -18,8 +19,8 @@ export interface PendingProposal extends Pick<Proposal, 'session' | 'sequence'> 
   readonly caller: WriteCaller;
   /** With `append`, the write succeeds once it is in the leader's log. Its final outcome is not reported. */
   readonly acknowledge: Acknowledge | 'append';
-  /** The cluster version under which the command was validated. */
-  readonly clusterVersion: number;
+  /** The versions under which the command was validated. */
+  readonly versions: ValidationInfo;
   /** The size that counts against `maxPendingWriteBytes`. */
   readonly bytes: number;
   /** The entry, as long as it waits for `Evaluation` outside of the draft. */
@@ -75,14 +76,14 @@ export class Proposals {
     proposal: Proposal,
     caller: WriteCaller,
     acknowledge: PendingProposal['acknowledge'],
-    clusterVersion: number,
+    versions: ValidationInfo,
   ): void {
     const bytes = ENTRY_HEADER_BYTES + proposal.payload.length;
     if (!this.#isEvaluated) this.draft.add(proposal);
     this.#queued.push({
       caller,
       acknowledge,
-      clusterVersion,
+      versions,
       bytes,
       session: proposal.session,
       sequence: proposal.sequence,

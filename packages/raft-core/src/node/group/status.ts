@@ -117,6 +117,8 @@ export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSour
   const { group, clusterId, appliedIndex, snapshot, peersUp, pending, diskFull, settings, failure, beatsOf, now } =
     sources;
   const { configuration, identity, log, leadership } = state;
+  const { appVersion = 0 } = state.configurations.at(state.commitIndex).configuration;
+  const { appVersion: statedAppVersion = 0 } = identity;
   const membership = membershipOf(state, sources.ownAddress);
   const peers: PeerStatus[] = [];
   for (const member of membersOf(configuration)) {
@@ -154,6 +156,8 @@ export function groupStatus(state: Readonly<ConsensusState>, sources: StatusSour
     snapshotIndex: state.snapshot.index,
     snapshot: snapshot ?? NO_SNAPSHOTS,
     clusterVersion: configuration.clusterVersion,
+    ...(appVersion > 0 && { appVersion }),
+    ...(statedAppVersion > 0 && { statedAppVersion }),
     membership,
     phi: state.role === 'leader' || state.leader === undefined ? undefined : phiOf(state, state.leader, sources),
     failure: failure?.message,

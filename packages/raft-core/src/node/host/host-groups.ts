@@ -1,3 +1,4 @@
+import { statedVersionOf } from '../app/app-version.js';
 import { isPending } from '../../consensus/identity/auto-bootstrap.js';
 import { BLANK_CONFIGURATION } from '../../model/configuration.js';
 import {
@@ -422,6 +423,8 @@ export class HostGroups {
         precedence: precedenceOf(id),
         initialMembers,
         clusterVersion: this.#version.get,
+        appVersion: statedVersionOf(options.app),
+        firstAppVersion: this.#deps.options.groups.has(id) ? undefined : this.#version.ofMainApp,
         commandAfterRestore,
         restoreNeedsState: options.app.previewLog !== undefined,
         date: this.#removalDates.of,

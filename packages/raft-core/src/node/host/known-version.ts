@@ -5,7 +5,7 @@
 // 2. A host that has seen none, but knows that its cluster has begun, takes the floor.
 // 3. Only an initial member that has met no cluster says `new`.
 import { isBlank } from '../../model/configuration.js';
-import type { GroupId } from '../../model/ids.js';
+import { DEFAULT_GROUP, type GroupId } from '../../model/ids.js';
 import type { StoredState } from '../../ports/storage.js';
 import { classifyStore } from '../bootstrap/store-class.js';
 import type { GroupDriver } from '../group/group-driver.js';
@@ -34,6 +34,13 @@ export class KnownVersion {
 
   /** See `Identity.clusterVersion`. */
   readonly get = (): number | 'new' => this.#stated || Math.max(this.#seen, this.#ofGroups()) || 'new';
+
+  /** See `Identity.firstAppVersion`. A host that is not started with `main` has no version to inherit. */
+  readonly ofMainApp = (): number => {
+    if (!this.#deps.options.groups.has(DEFAULT_GROUP)) return Infinity;
+    const state = this.#deps.drivers.get(DEFAULT_GROUP)?.consensus.state;
+    return state?.configurations.at(state.commitIndex).configuration.appVersion ?? 0;
+  };
 
   /** Keeps what the running groups show, because one of them stops. */
   keep(): void {

@@ -20,7 +20,7 @@ function queue(proposals: Proposals, text: string, acknowledge: 'apply' | 'commi
   const reject = (error: RaftError): void => {
     call.ending = error.code;
   };
-  proposals.queue(command(text), { resolve, reject }, acknowledge, 1);
+  proposals.queue(command(text), { resolve, reject }, acknowledge, { clusterVersion: 1 });
   return call;
 }
 

@@ -44,6 +44,7 @@ export class MembershipLedger {
     this.#checkNumbers(index, configuration);
     if (configuration.clusterVersion < this.clusterVersion)
       this.#violate('cluster version', `configuration ${index} lowers it from ${this.clusterVersion}`);
+    if ((configuration.appVersion ?? 0) < (this.#committed?.appVersion ?? 0)) fail('lowers the version of the app');
     for (const id of removed) this.#removed.add(id);
     this.#committed = configuration;
     this.index = index;

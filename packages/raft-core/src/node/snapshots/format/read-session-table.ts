@@ -13,7 +13,7 @@ export async function readSessionTable(
   configuration: Configuration,
   clock: Clock,
 ): Promise<SessionTable> {
-  const table = new SessionTable(settingsOf(configuration));
+  const table = new SessionTable(settingsOf(configuration), configuration.appVersion);
   const slicer = new TimeSlicer(clock);
   for (const session of decodeSessions(pieces)) {
     table.restore(session);
