@@ -273,7 +273,9 @@ function applyAgreementChange(configuration: Configuration, change: AgreementCha
   if (change.type === 'appVersion') {
     checkWantedAppVersion(change.version);
     if (change.version < appVersion)
-      throw new InvalidArgumentError(`app version ${appVersion} is in force: there is no way back to ${change.version}`);
+      throw new InvalidArgumentError(
+        `app version ${appVersion} is in force: there is no way back to ${change.version}`,
+      );
     return withAppVersion(configuration, change.version);
   }
   if (change.type === 'clusterVersion') {

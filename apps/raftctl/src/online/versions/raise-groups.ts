@@ -2,7 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { EXIT } from '@lolraft/cli';
 import { wholeNumber } from '@lolraft/cli/internal';
 import { groupsText } from '@lolraft/raft-client/internal';
-import { type ErrorCode, InvalidArgumentError, type MemberStatus, type NodeStatus, RaftError } from '@lolraft/raft-core';
+import {
+  type ErrorCode,
+  InvalidArgumentError,
+  type MemberStatus,
+  type NodeStatus,
+  RaftError,
+} from '@lolraft/raft-core';
 import { CLUSTER_VERSION_MAX, hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { noteOneGroup } from '../one-group.js';

@@ -159,7 +159,8 @@ export class GroupWrites {
       const waits = acknowledge === 'apply' && host.forwarder?.readYourWrites === true;
       // Below the floor, the leader has the release before. Its app may raise the version for this command, and refuses
       // it until then. A remote caller retries by itself.
-      const mayRaise = origin === undefined && this.#versions.clusterVersion < floorOf(this.#deps.consensus.state.build);
+      const mayRaise =
+        origin === undefined && this.#versions.clusterVersion < floorOf(this.#deps.consensus.state.build);
       const result = mayRaise
         ? retryDuringChanges(host.clock, options, (remaining) => forward(request, remaining))
         : forward(request, options);

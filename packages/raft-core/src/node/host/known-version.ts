@@ -39,7 +39,8 @@ export class KnownVersion {
   readonly ofMainApp = (): number => {
     if (!this.#deps.options.groups.has(DEFAULT_GROUP)) return Infinity;
     const state = this.#deps.drivers.get(DEFAULT_GROUP)?.consensus.state;
-    return state?.configurations.at(state.commitIndex).configuration.appVersion ?? 0;
+    // A raise counts once it is committed. The first entry counts at once, since groups may begin together with `main`.
+    return state?.configurations.at(Math.max(state.commitIndex, 1)).configuration.appVersion ?? 0;
   };
 
   /** Keeps what the running groups show, because one of them stops. */

@@ -246,8 +246,9 @@ describe('a command that older builds do not know', () => {
     await cluster.close();
   });
 
-  it('is also refused if the version drops again before it is appended', async () => {
-    const core = { role: 'leader', configuration: { clusterVersion: 11 }, commitIndex: 0, appliedIndex: 0 };
+  const dropsTo = (lower: { clusterVersion: number; appVersion: number }, code: string) => async () => {
+    const configuration = { clusterVersion: 11, appVersion: 1 };
+    const core = { role: 'leader', configuration, commitIndex: 0, appliedIndex: 0 };
     const app = new NextApp();
     const clock = new ManualClock();
     const writes = new GroupWrites({
@@ -270,7 +271,7 @@ describe('a command that older builds do not know', () => {
       new Promise((resolve, reject) => writes.write(command(text), {}, undefined, undefined, { resolve, reject }));
     const calls = ['New', 'old'].map((text) => write(text).catch((error: unknown) => error));
     // The entry that raised the version is overwritten. The command admitted before the raise is unaffected.
-    core.configuration = { clusterVersion: 10 };
+    core.configuration = lower;
     const early = write('early');
     const handed: string[] = [];
     writes.propose((draft) => {
@@ -280,9 +281,15 @@ describe('a command that older builds do not know', () => {
       return [{ type: 'proposed', term: 1, firstIndex: 1, count }];
     }, undefined);
     expect(handed).to.deep.equal(['early']);
-    for (const call of calls) expect(await call).to.include({ code: 'CLUSTER_VERSION', outcome: 'not_applied' });
+    for (const call of calls) expect(await call).to.include({ code, outcome: 'not_applied' });
     expect(writes.count).to.equal(1);
     writes.failAll(new ClosedError('the test'));
     await early.catch(() => undefined);
-  });
+  };
+
+  it(
+    'is also refused if the version drops again before it is appended',
+    dropsTo({ clusterVersion: 10, appVersion: 0 }, 'CLUSTER_VERSION'),
+  );
+  it('or if the version of the app does', dropsTo({ clusterVersion: 11, appVersion: 0 }, 'APP_VERSION'));
 });

@@ -31,7 +31,9 @@ describe('classifying a batch', () => {
     const noop = of(EntryKind.Noop, new Uint8Array(0));
     const batch = EntryBatch.pack(1, 3, 9, [noop, open, command(2, 1), command(0, 0), command(2, 1), command(5, 1)]);
     const { commands, decisions } = classifyBatch(table, batch);
-    expect(commands).to.deep.equal([3, 4].map((index) => ({ index, term: 3, time: 9, appVersion: 0, payload: Uint8Array.of(7) })));
+    expect(commands).to.deep.equal(
+      [3, 4].map((index) => ({ index, term: 3, time: 9, appVersion: 0, payload: Uint8Array.of(7) })),
+    );
     expect(decisions.map(({ type }) => type)).to.deep.equal(['done', 'done', 'apply', 'apply', 'duplicate', 'refused']);
   });
 
