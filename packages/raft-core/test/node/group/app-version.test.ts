@@ -1,8 +1,10 @@
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
 import type { RaftError } from '../../../src/model/errors.js';
+import { statedVersionOf } from '../../../src/node/app/app-version.js';
 import type { AppliedCommand, ValidationInfo } from '../../../src/ports/app.js';
 import { ListApp, SnapshotCluster, type SnapshotNode } from '../../support/snapshot-cluster.js';
+import { warningsOf } from '../../support/warnings.js';
 
 class VersionedApp extends ListApp {
   readonly version: number;
@@ -133,6 +135,27 @@ describe('the version of an app', () => {
     expect(appOf(node).seen).to.deep.equal(['first@2', 'second@2', 'third@2']);
   });
 
+  it('stops a build below it before it installs a snapshot', async () => {
+    await up(1);
+    await deploy(2);
+    const leader = await write('deployed');
+    const [node] = others(leader) as [SnapshotNode];
+    cluster.lose = (_from, to, { type }) => to === node.id && type === 'append';
+    expect(await end(leader.group.raiseAppVersion(2))).to.equal('done');
+    await cluster.stop(node.id);
+    await write('raised');
+    expect(await end(leader.group.compact())).to.equal('done');
+    cluster.lose = () => false;
+    await cluster.start(node.id, { app: new VersionedApp(1) });
+    await cluster.until('it stops', () => node.group.status().failure !== undefined);
+    expect(node.group.status().failure).to.include('has app version 2');
+    expect(node.group.status().snapshotIndex).to.equal(0);
+    await deploy(2, [node.id]);
+    await write('last');
+    await cluster.until('it catches up', () => appOf(node).seen.includes('last@2'));
+    expect(node.group.status().snapshotIndex).to.be.above(0);
+  });
+
   it('lets no build below it commit a raise that only one node has', async () => {
     await up(1);
     await deploy(2);
@@ -152,5 +175,16 @@ describe('the version of an app', () => {
     await deploy(1, [leader.id]);
     await write('all');
     expect(appOf(leader).seen).to.deep.equal(['first@1', 'deployed@1', 'back@1', 'all@1']);
+  });
+});
+
+describe('a member `version` that is no whole number', () => {
+  it('counts as 0, with a warning', () => {
+    const stated: number[] = [];
+    const warnings = warningsOf(() => {
+      for (const version of ['1.2.0', 1.5, -1, () => 1]) stated.push(statedVersionOf({ version: version as number }));
+    });
+    expect(stated).to.deep.equal([0, 0, 0, 0]);
+    expect(warnings).to.have.length(1);
   });
 });
