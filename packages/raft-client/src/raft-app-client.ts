@@ -17,6 +17,7 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
 
   /**
    * Resolves with the command's index and response. It is applied once, however often it has to be sent.
+   * @throws {AppError} if a `typedApp` refuses the command.
    * @throws {RaftError} `outcome` says whether the command may have been applied.
    */
   async write(command: C, options?: CallerOptions): Promise<WriteResult<R>> {

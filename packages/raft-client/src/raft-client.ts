@@ -292,6 +292,7 @@ export class RaftClient implements AsyncDisposable {
    * Writes a command, and resolves with the app's response. With `acknowledge: 'commit'` it resolves earlier, with the
    * index alone. To see such a write, make a `local` read with this index as `minIndex`. The payload is copied before
    * this returns.
+   * @throws {AppError} if a `typedApp` refuses the command. That is the response, so the client does not retry.
    * @throws {RaftError} `outcome` says whether the command may have been applied.
    */
   write(payload: Uint8Array, options?: WriteOptions & { readonly acknowledge?: 'apply' }): Promise<Answer>;
@@ -394,8 +395,9 @@ export class RaftClient implements AsyncDisposable {
   }
 
   /**
-   * Calls a server-streaming method. The stream comes from one node, and ends with an error if that node fails or
-   * loses leadership. Call again to continue. The client itself retries only until the first item has arrived.
+   * Calls a server-streaming method. The stream comes from one node, and ends with an error if that node fails. One
+   * that was sent to the leader, which is the default, also ends with a retryable error when that term does. Call again
+   * to continue. The client itself retries only until the first item has arrived.
    * @throws as `call`.
    */
   stream(
@@ -411,8 +413,8 @@ export class RaftClient implements AsyncDisposable {
 
   /**
    * Calls a duplex method: sends `messages` and yields the responses. Both directions run concurrently, and either may
-   * end first. The call starts when its responses are first read, and stays with one node. The client itself retries
-   * only until the node has requested the first message.
+   * end first. The call starts when its responses are first read, stays with one node, and ends with a leader's
+   * term as `stream` does. The client itself retries only until the node has requested the first message.
    *
    * Leaving the loop ends the call on both sides and closes the iterator of `messages`. That iterator is subject to
    * the node's backpressure. If it throws, the call ends and the error is rethrown here.

@@ -161,6 +161,7 @@ export type {
   ChangeMembershipResponse,
   TransferLeadershipRequest,
   TransferLeadershipResponse,
+  ToLeader,
   TuneRequest,
   SettingValue,
   SettingScope,

@@ -58,6 +58,8 @@ export function hostClass(instance: object, log: (line: string) => void): Hosted
         roleOfCommand: 'unsupported',
         comparison: 'unsupported',
         durableState: 'unsupported',
+        attachToHost: 'unsupported',
+        servicesToMount: 'unsupported',
       }),
       apply: (command, context) => applyCommand(app, command, context, warn),
       query: (query) => (app.query === undefined ? app.state : app.query(query)),

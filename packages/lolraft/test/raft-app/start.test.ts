@@ -45,6 +45,36 @@ describe('start with the factory of a RaftApp', () => {
     }
   });
 
+  for (const source of ['log', 'snapshot'])
+    it(`mounts the services of a typedApp, and repeats a refusal after a restart from the ${source}`, async () => {
+      const handle = async (request: Uint8Array): Promise<Uint8Array> => request;
+      const app = () =>
+        typedApp(
+          {
+            apply(): never {
+              throw new AppError('TAKEN', 'it is taken');
+            },
+            query: () => null,
+            install() {},
+            snapshot: () => ({ read: () => [] }),
+            servicesToMount: [{ name: 'test.Echo', methods: { Echo: { kind: 'unary', role: 'read', handle } } }],
+          },
+          jsonCodec(),
+        );
+      const options = { ...base(), members: await freeMembers(['n1']), app };
+      const first = nodes.adopt(await start(options));
+      const endpoints = Object.values(options.members);
+      await using client = new RaftClient({ transport: new WsClientTransport(), endpoints });
+      expect(textOf(await client.call('test.Echo', 'Echo', Buffer.from('x')))).to.equal('x');
+      const place = { session: (await client.operateSession('open')).session, sequence: 1 };
+      const refusal = { appCode: 'TAKEN', outcome: 'not_applied' };
+      expect(await failure(client.write(Buffer.from('1'), { place }))).to.include(refusal);
+      if (source === 'snapshot') await first.raft.takeSnapshot();
+      await first.close();
+      nodes.adopt(await start(options));
+      expect(await failure(client.write(Buffer.from('1'), { place }))).to.include(refusal);
+    });
+
   for (const name of ['wal', 'rocksdb'] as const)
     it(`records its archive for a recovery in a storage (${name}) that the program has opened`, async () => {
       const [directory, to] = [`${base().folder}-log`, `${base().folder}-archive`];

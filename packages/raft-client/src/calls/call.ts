@@ -7,7 +7,14 @@ import type {
   ServiceResponse,
   Timer,
 } from '@lolraft/raft-core';
-import { AbortedError, AppError, InternalError, mayHaveEffect, RaftError } from '@lolraft/raft-core/client/internal';
+import {
+  AbortedError,
+  AppError,
+  InternalError,
+  mayHaveEffect,
+  RaftError,
+  unwrapResponse,
+} from '@lolraft/raft-core/client/internal';
 import { Attempt, type AttemptOwner } from './attempt.js';
 import { isLeaderRefusal } from './retry.js';
 import type { Link } from '../connections/link.js';
@@ -191,6 +198,14 @@ export class Call implements AttemptOwner {
   }
 
   resolve(response: ServiceResponse): void {
+    const refusal = refusalIn(response);
+    if (refusal !== undefined) {
+      // A session's response covers all attempts. Without one, an earlier attempt may have succeeded.
+      const hasSession = this.#session !== undefined || (this.request.type === 'write' && this.request.session !== 0);
+      if (hasSession) this.reject(refusal);
+      else this.giveUp(refusal);
+      return;
+    }
     if (!this.#settle()) return;
     try {
       if (!matchesRequest(response, this.request)) throw unexpectedResponse(this.request);
@@ -229,6 +244,17 @@ export class Call implements AttemptOwner {
     this.leave();
     return true;
   }
+}
+
+/** The error of a write that the node has marked as refused. Bytes without the mark are never an error. */
+function refusalIn(response: ServiceResponse): RaftError | undefined {
+  if (response.type !== 'write' || response.refused !== true || response.value === undefined) return undefined;
+  try {
+    unwrapResponse(response.value);
+  } catch (error) {
+    if (error instanceof RaftError) return error;
+  }
+  return new InternalError('a node has marked a response as refused, but it encodes no error');
 }
 
 function matchesRequest(response: ServiceResponse, request: ServiceRequest): boolean {

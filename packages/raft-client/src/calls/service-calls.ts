@@ -6,6 +6,7 @@ import type {
   InvokeStreamRequest,
   RaftError,
   StreamItem,
+  ToLeader,
 } from '@lolraft/raft-core';
 import {
   AbortedError,
@@ -57,7 +58,11 @@ export type ServiceStreamOptions = Omit<ServiceCallOptions, 'waits'>;
 interface StreamOpener {
   readonly request: InvokeStreamRequest | InvokeDuplexRequest;
   /** Begins the stream at a node. */
-  readonly begin: (link: Link, options: CallOptions) => AsyncIterable<StreamItem>;
+  readonly begin: (
+    link: Link,
+    options: CallOptions,
+    target: { readonly toLeader?: ToLeader },
+  ) => AsyncIterable<StreamItem>;
 }
 
 interface ServiceCallsDeps {
@@ -117,7 +122,8 @@ export class ServiceCalls {
   }
 
   stream(request: InvokeStreamRequest, options: ServiceStreamOptions): AsyncGenerator<Uint8Array, void, undefined> {
-    return this.#open({ request, begin: (link, caller) => link.stream(request, caller) }, undefined, options);
+    const begin: StreamOpener['begin'] = (link, caller, target) => link.stream({ ...request, ...target }, caller);
+    return this.#open({ request, begin }, undefined, options);
   }
 
   duplex(
@@ -126,7 +132,9 @@ export class ServiceCalls {
     options: ServiceStreamOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const outgoing = new OutgoingMessages(messages);
-    return this.#open({ request, begin: (link, caller) => link.duplex(request, outgoing, caller) }, outgoing, options);
+    const begin: StreamOpener['begin'] = (link, caller, target) =>
+      link.duplex({ ...request, ...target }, outgoing, caller);
+    return this.#open({ request, begin }, outgoing, options);
   }
 
   #open(
@@ -163,7 +171,7 @@ export class ServiceCalls {
     outgoing: OutgoingMessages | undefined,
     { leader = true, node, idempotent = false, ...caller }: ServiceStreamOptions,
   ): AsyncGenerator<Uint8Array, void, undefined> {
-    const { clock, timeout } = this.#options;
+    const { clock, timeout, group } = this.#options;
     const needsLeader = leader && node === undefined;
     const end = caller.timeout === undefined ? Infinity : clock.now() + caller.timeout;
     const beginBy = Math.min(end, clock.now() + timeout);
@@ -173,7 +181,8 @@ export class ServiceCalls {
       let hasBegun = false;
       try {
         const left = end === Infinity ? undefined : { timeout: end - clock.now() };
-        for await (const item of begin(link, { ...caller, ...left } as CallOptions)) {
+        const target = needsLeader ? { toLeader: { group, standIn: this.#deps.search.isStandIn(link) } } : {};
+        for await (const item of begin(link, { ...caller, ...left } as CallOptions, target)) {
           if (item.type !== 'invokeItem') throw new InternalError('unexpected item in a service stream');
           hasBegun = true;
           yield item.bytes;

@@ -11,6 +11,7 @@ import type { BackoffOptions } from '../options.js';
 import { asRaftError, type Link } from '../connections/link.js';
 import type { Links } from '../connections/links.js';
 import { decide } from '../calls/retry.js';
+import { ReplacementDetector } from './replacement.js';
 import { type LeaderRequest, StandIn } from './stand-in.js';
 
 /** The interval of the leader's status stream, and the minimum time between attempts to reopen it. */
@@ -47,7 +48,10 @@ export interface LeaderSearchOptions {
   readonly onFound: () => void;
   /** Calls have waited for a leader for some time. Called again in each round. */
   readonly onLeaderless: () => void;
-  /** Called when all known addresses have failed with errors that a retry cannot fix, or the group is deleted. */
+  /**
+   * Called when all known addresses have failed with errors that a retry cannot fix, the group is deleted, or the
+   * cluster was replaced.
+   */
   readonly onPermanentFailure: (error: RaftError) => void;
 }
 
@@ -86,6 +90,7 @@ export class LeaderSearch {
   #searchStartedAt = 0;
   #verifiedAt = -Infinity;
   readonly #standIn: StandIn;
+  readonly #replacement = new ReplacementDetector();
   /** One object, because an early response is found by its request. */
   readonly #statusRequest: StatusRequest;
 
@@ -172,6 +177,7 @@ export class LeaderSearch {
     this.#term = 0;
     this.#searchStartedAt = clock.now();
     this.#standIn.begin(addresses.all);
+    this.#replacement.begin();
     for (let round = 1; this.#shouldContinue || round <= minRounds; round++) {
       this.#options.onSearch();
       this.#probed.clear();
@@ -208,16 +214,17 @@ export class LeaderSearch {
     this.#probed.add(address);
     let leaderHint: string | undefined;
     let link = connected;
+    let status: NodeStatus | undefined;
     try {
       link ??= await this.#connect(address);
       const timeout = PROBE_TIMEOUT_FACTOR * this.#options.silence;
-      const { status } = await (this.#options.sharesLinks
+      ({ status } = await (this.#options.sharesLinks
         ? link.statusInTurn(timeout, this.#statusRequest)
-        : link.status(timeout, this.#statusRequest));
+        : link.status(timeout, this.#statusRequest)));
       if (!this.#stopped) leaderHint = this.#learn(link, status);
       this.#permanentErrors.delete(address);
     } catch (error) {
-      this.#failed(address, asRaftError(error));
+      this.#failed(address, asRaftError(error), status);
     }
     this.#probing.delete(address);
     // If the node leads, the waiting calls have taken their responses by now.
@@ -260,7 +267,8 @@ export class LeaderSearch {
     return this.#standIn.isNeeded || clock.now() - this.#searchStartedAt >= 2 * silence;
   }
 
-  #failed(address: string, error: RaftError): void {
+  #failed(address: string, error: RaftError, status: NodeStatus | undefined): void {
+    this.#replacement.onFailure(address, error, status);
     this.#lastError = error;
     const isFinal = error.code === 'GROUP_NOT_FOUND' || hasReason(error, 'RUNNING_COPY');
     if (isFinal || decide(error, true) === 'fail') this.#permanentErrors.set(address, error);
@@ -271,9 +279,12 @@ export class LeaderSearch {
       onPermanentFailure(error);
       return;
     }
-    if (this.#stopped || !addresses.all.every((one) => this.#permanentErrors.has(one))) return;
+    if (this.#stopped) return;
+    const isHopeless = addresses.all.every((one) => this.#permanentErrors.has(one));
+    const failure = this.#replacement.check(addresses.all) ?? (isHopeless ? error : undefined);
+    if (failure === undefined) return;
     addresses.findMore((hasMore) => {
-      if (!hasMore && this.leader === undefined) onPermanentFailure(error);
+      if (!hasMore && this.leader === undefined) onPermanentFailure(failure);
     });
   }
 
@@ -286,6 +297,8 @@ export class LeaderSearch {
           `${this.#cluster.address} before. Check the endpoints; after a restore or a recovery, create a new client`,
       );
     this.#options.addresses.learnMembers(status.membership);
+    this.#replacement.learnMembers(status.membership);
+    this.#replacement.onOwnNode(link.address);
     const leads = status.role === 'leader' && status.failure === undefined;
     if (!leads && status.leader === undefined) {
       this.#lastError = new UnavailableError(status.failure ?? `${status.id} knows no leader`, 'not_applied');
@@ -339,6 +352,7 @@ export class LeaderSearch {
   /** A former leader that forwards calls refuses none. The client leaves it once the new one has responded. */
   #onWatched({ membership, role, term, leaderAddress }: NodeStatus): void {
     this.#options.addresses.learnMembers(membership);
+    this.#replacement.learnMembers(membership);
     const isReplaced = this.leader !== undefined && role !== 'leader' && term > this.#leaderTerm;
     if (isReplaced && leaderAddress !== undefined) void this.#probe(leaderAddress);
   }

@@ -101,6 +101,8 @@ export interface WriteResponse {
   readonly type: 'write';
   readonly index: number;
   readonly value: Uint8Array | undefined;
+  /** The app has refused the command, and `value` encodes its `AppError`. Older builds never set it. */
+  readonly refused?: true;
 }
 
 export type SessionOperation = 'open' | 'keep' | 'close';
@@ -327,9 +329,17 @@ export interface InvokeResponse {
   readonly value: Uint8Array;
 }
 
+/** Says that a stream is meant for the leader of `group`, and ends with its term. Older builds ignore it. */
+export interface ToLeader {
+  readonly group: GroupId;
+  /** The caller cannot dial the leader, so a node that follows it may serve the stream. */
+  readonly standIn: boolean;
+}
+
 /** Like `InvokeRequest`, for a server-streaming method. */
 export interface InvokeStreamRequest {
   readonly type: 'invokeStream';
+  readonly toLeader?: ToLeader;
   readonly service: string;
   readonly method: string;
   readonly payload: Uint8Array;
@@ -341,6 +351,7 @@ export interface InvokeStreamRequest {
  */
 export interface InvokeDuplexRequest {
   readonly type: 'invokeDuplex';
+  readonly toLeader?: ToLeader;
   readonly service: string;
   readonly method: string;
 }

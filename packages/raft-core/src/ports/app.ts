@@ -114,6 +114,9 @@ export interface RaftApp {
   /** Reads the current state without changing it. A throw fails only this query. */
   query(request: Uint8Array): MaybePromise<Uint8Array>;
 
+  /** @internal Whether a response of `apply` encodes an `AppError`, with which the app has refused its command. */
+  isRefusal?(response: Uint8Array): boolean;
+
   /**
    * @internal Replaces `query` in an app that queues its queries.
    * @param timeLeft the milliseconds for which the caller still waits. At most 0 after its timeout or abort.
@@ -222,7 +225,7 @@ export interface RaftApp {
   /** @internal Called at the leader before an erasure: deletes expired data that later commands would delete. */
   prepareErasure?(signal: AbortSignal): Promise<void>;
 
-  /** Services that a `RaftNode` mounts beside those of its options. */
+  /** Services that a `RaftNode` or `start` mounts beside those of its options. Only the app of `main` is asked. */
   readonly servicesToMount?: readonly MountedService[];
 
   readonly comparison?: AppComparison;

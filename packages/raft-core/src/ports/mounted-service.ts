@@ -7,7 +7,10 @@ import type {
 } from '../model/service-description.js';
 import type { CallContext } from './transport.js';
 
-/** The context of a method call. Its `signal` also fires when the node closes. */
+/**
+ * The context of a method call. Its `signal` also fires when the node closes. For a stream that was sent to the
+ * leader, it fires when that term ends.
+ */
 export type MethodContext = CallContext;
 
 interface RequestRole {

@@ -18,22 +18,22 @@ class Counter {
 describe('a wrapped app', () => {
   it('has only the optional members of the app, bound to it', () => {
     const app = typedApp(new Counter(), jsonCodec());
-    expect(app).to.have.all.keys('codec', 'apply', 'query', 'install', 'validate', 'wantsSnapshot');
+    expect(app).to.have.all.keys('codec', 'apply', 'query', 'isRefusal', 'install', 'validate', 'wantsSnapshot');
     expect(app.wantsSnapshot?.()).to.equal(true);
   });
 
   it('warns of unsupported members, and neither reads nor forwards them', () => {
     class Other extends Counter {
-      attachToHost = 'by chance';
+      prepareHandover = 'by chance';
       get describeCode(): never {
         throw new Error('read');
       }
     }
     const lines = warningsOf(() =>
-      expect(typedApp(new Other(), jsonCodec())).not.to.have.any.keys('attachToHost', 'describeCode'),
+      expect(typedApp(new Other(), jsonCodec())).not.to.have.any.keys('prepareHandover', 'describeCode'),
     );
     expect(lines.map((line) => line.split(': ')[1])).to.deep.equal([
-      "typedApp ignores the app's attachToHost",
+      "typedApp ignores the app's prepareHandover",
       "typedApp ignores the app's describeCode",
     ]);
   });

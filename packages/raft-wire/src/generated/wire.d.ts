@@ -4471,6 +4471,9 @@ export namespace lol {
             /** The method's own request. */
             payload: Uint8Array;
 
+            /** Only with `invoke_stream`. */
+            toLeader?: (lol.v1.ToLeader.$Properties|null);
+
             /**
              * Encodes the specified InvokeRequest message. Does not implicitly {@link lol.v1.InvokeRequest.verify|verify} messages.
              * @param message InvokeRequest message or plain object to encode
@@ -4504,12 +4507,81 @@ export namespace lol {
                 /** The method's own request. */
                 payload?: (Uint8Array|null);
 
+                /** Only with `invoke_stream`. */
+                toLeader?: (lol.v1.ToLeader.$Properties|null);
+
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
             }
 
             /** Shape of an InvokeRequest. */
             type $Shape = lol.v1.InvokeRequest.$Properties;
+        }
+
+        /**
+         * Properties of a ToLeader.
+         * @deprecated Use lol.v1.ToLeader.$Properties instead.
+         */
+        interface IToLeader extends lol.v1.ToLeader.$Properties {
+        }
+
+        /**
+         * Says that a stream is meant for the leader of a group. Another node returns NOT_LEADER. The stream ends with
+         * LEADERSHIP_LOST when the node's term or leader changes. A build without this message ignores it.
+         */
+        class ToLeader {
+
+            /**
+             * Constructs a new ToLeader.
+             * @param [properties] Properties to set
+             */
+            constructor(properties?: lol.v1.ToLeader.$Properties);
+
+            /** Unknown fields preserved while decoding when enabled */
+            $unknowns?: Uint8Array[];
+
+            /** ToLeader group. */
+            group: string;
+
+            /** The caller cannot dial the leader, so a node that follows it may serve the stream. */
+            standIn: boolean;
+
+            /**
+             * Encodes the specified ToLeader message. Does not implicitly {@link lol.v1.ToLeader.verify|verify} messages.
+             * @param message ToLeader message or plain object to encode
+             * @param [writer] Writer to encode to
+             * @returns Writer
+             */
+            static encode(message: lol.v1.ToLeader.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+            /**
+             * Decodes a ToLeader message from the specified reader or buffer.
+             * @param reader Reader or buffer to decode from
+             * @param [length] Message length if known beforehand
+             * @returns {lol.v1.ToLeader & lol.v1.ToLeader.$Shape} ToLeader
+             * @throws {Error} If the payload is not a reader or valid buffer
+             * @throws {$protobuf.util.ProtocolError} If required fields are missing
+             */
+            static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): lol.v1.ToLeader & lol.v1.ToLeader.$Shape;
+        }
+
+        namespace ToLeader {
+
+            /** Properties of a ToLeader. */
+            interface $Properties {
+
+                /** ToLeader group */
+                group?: (string|null);
+
+                /** The caller cannot dial the leader, so a node that follows it may serve the stream. */
+                standIn?: (boolean|null);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+            }
+
+            /** Shape of a ToLeader. */
+            type $Shape = lol.v1.ToLeader.$Properties;
         }
 
         /**
@@ -4540,6 +4612,9 @@ export namespace lol {
             /** InvokeDuplexRequest method. */
             method: string;
 
+            /** InvokeDuplexRequest toLeader. */
+            toLeader?: (lol.v1.ToLeader.$Properties|null);
+
             /**
              * Encodes the specified InvokeDuplexRequest message. Does not implicitly {@link lol.v1.InvokeDuplexRequest.verify|verify} messages.
              * @param message InvokeDuplexRequest message or plain object to encode
@@ -4569,6 +4644,9 @@ export namespace lol {
 
                 /** InvokeDuplexRequest method */
                 method?: (string|null);
+
+                /** InvokeDuplexRequest toLeader */
+                toLeader?: (lol.v1.ToLeader.$Properties|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
@@ -4820,6 +4898,12 @@ export namespace lol {
             onlyCommitted: boolean;
 
             /**
+             * The app has refused the command, and `value` encodes its error (docs/reference/core.md). Report that error, and do
+             * not retry. A build without this field sends the same `value`.
+             */
+            refused: boolean;
+
+            /**
              * Encodes the specified WriteResponse message. Does not implicitly {@link lol.v1.WriteResponse.verify|verify} messages.
              * @param message WriteResponse message or plain object to encode
              * @param [writer] Writer to encode to
@@ -4851,6 +4935,12 @@ export namespace lol {
 
                 /** There is no value. */
                 onlyCommitted?: (boolean|null);
+
+                /**
+                 * The app has refused the command, and `value` encodes its error (docs/reference/core.md). Report that error, and do
+                 * not retry. A build without this field sends the same `value`.
+                 */
+                refused?: (boolean|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -1928,6 +1928,7 @@ class lol_v1_InvokeRequest {
     this.service = "";
     this.method = "";
     this.payload = $noBytes;
+    this.toLeader = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -1936,6 +1937,7 @@ class lol_v1_InvokeRequest {
     if ((v = m.service) != null && v !== "") w.uint32(10).string(v);
     if ((v = m.method) != null && v !== "") w.uint32(18).string(v);
     if ((v = m.payload) != null && v.length) w.uint32(26).bytes(v);
+    if ((v = m.toLeader) != null) lol_v1_ToLeader.encode(v, w.uint32(34).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1947,6 +1949,36 @@ class lol_v1_InvokeRequest {
         case 10: m.service = r.stringVerify(); break;
         case 18: m.method = r.stringVerify(); break;
         case 26: m.payload = r.bytes(); break;
+        case 34: m.toLeader = lol_v1_ToLeader.decode(r, r.size(), depth + 1, m.toLeader); break;
+        default: r.skipType(tag & 7, depth, tag >>> 3);
+      }
+    }
+    r.len = outer;
+    return m;
+  }
+}
+
+class lol_v1_ToLeader {
+  constructor(properties) {
+    this.group = "";
+    this.standIn = false;
+    if (properties) $assign(this, properties);
+  }
+  static encode(m, w = $Writer.create(), depth = 0) {
+    $checkDepth(depth);
+    let v;
+    if ((v = m.group) != null && v !== "") w.uint32(10).string(v);
+    if ((v = m.standIn) != null && v !== false) w.uint32(16).bool(v);
+    return w;
+  }
+  static decode(r, length, depth = 0, before) {
+    if (depth === 0 && !(r instanceof $Reader)) r = $Reader.create(r);
+    const outer = $enter(r, length, depth), m = before ?? new lol_v1_ToLeader();
+    while (r.pos < r.len) {
+      const tag = r.tag();
+      switch (tag) {
+        case 10: m.group = r.stringVerify(); break;
+        case 16: m.standIn = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -1959,6 +1991,7 @@ class lol_v1_InvokeDuplexRequest {
   constructor(properties) {
     this.service = "";
     this.method = "";
+    this.toLeader = null;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -1966,6 +1999,7 @@ class lol_v1_InvokeDuplexRequest {
     let v;
     if ((v = m.service) != null && v !== "") w.uint32(10).string(v);
     if ((v = m.method) != null && v !== "") w.uint32(18).string(v);
+    if ((v = m.toLeader) != null) lol_v1_ToLeader.encode(v, w.uint32(26).fork(), depth + 1).ldelim();
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -1976,6 +2010,7 @@ class lol_v1_InvokeDuplexRequest {
       switch (tag) {
         case 10: m.service = r.stringVerify(); break;
         case 18: m.method = r.stringVerify(); break;
+        case 26: m.toLeader = lol_v1_ToLeader.decode(r, r.size(), depth + 1, m.toLeader); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -2082,6 +2117,7 @@ class lol_v1_WriteResponse {
     this.index = 0;
     this.value = $noBytes;
     this.onlyCommitted = false;
+    this.refused = false;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -2090,6 +2126,7 @@ class lol_v1_WriteResponse {
     if ((v = m.index) != null && v !== 0) w.uint32(8).uint64(v);
     if ((v = m.value) != null && v.length) w.uint32(18).bytes(v);
     if ((v = m.onlyCommitted) != null && v !== false) w.uint32(24).bool(v);
+    if ((v = m.refused) != null && v !== false) w.uint32(32).bool(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -2101,6 +2138,7 @@ class lol_v1_WriteResponse {
         case 8: m.index = r.uint64(); break;
         case 18: m.value = r.bytes(); break;
         case 24: m.onlyCommitted = r.bool(); break;
+        case 32: m.refused = r.bool(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }
@@ -3877,6 +3915,7 @@ const lol_v1 = {
   StreamItem: lol_v1_StreamItem,
   StreamEnd: lol_v1_StreamEnd,
   InvokeRequest: lol_v1_InvokeRequest,
+  ToLeader: lol_v1_ToLeader,
   InvokeDuplexRequest: lol_v1_InvokeDuplexRequest,
   InvokeResponse: lol_v1_InvokeResponse,
   InvokeItem: lol_v1_InvokeItem,

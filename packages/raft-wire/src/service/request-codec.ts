@@ -53,7 +53,8 @@ function operationOf(value: number): SessionOperation {
 /** @throws {InvalidArgumentError} on input that a decoder would reject. */
 export function requestToProto(request: Request): RequestFields {
   if (request.type === 'invoke') return { invoke: invocationToProto(request) };
-  if (request.type === 'invokeStream') return { invokeStream: invocationToProto(request) };
+  if (request.type === 'invokeStream')
+    return { invokeStream: { ...invocationToProto(request), toLeader: request.toLeader ?? null } };
   const { group } = request;
   switch (request.type) {
     case 'write': {
@@ -180,12 +181,22 @@ export function requestFromProto(m: RequestFields): Request {
     return { type: 'session', group: groupId(group), operation: operationOf(operation), session, acknowledged };
   }
   if (m.invoke) return { type: 'invoke', ...invocationFromProto(m.invoke) };
-  if (m.invokeStream) return { type: 'invokeStream', ...invocationFromProto(m.invokeStream) };
+  if (m.invokeStream)
+    return {
+      type: 'invokeStream',
+      ...invocationFromProto(m.invokeStream),
+      ...toLeaderFromProto(m.invokeStream.toLeader),
+    };
   throw new ProtocolError('a call has no request that this build knows');
 }
 
-export function duplexToProto({ service, method }: InvokeDuplexRequest): proto.InvokeDuplexRequest.$Properties {
+export function duplexToProto({
+  service,
+  method,
+  toLeader,
+}: InvokeDuplexRequest): proto.InvokeDuplexRequest.$Properties {
   return {
+    toLeader: toLeader ?? null,
     service: printable('the name of a service', service, MAX_SERVICE_NAME),
     method: printable('the name of a method', method, MAX_SERVICE_NAME),
   };
@@ -196,9 +207,16 @@ export function duplexFromProto(m: proto.InvokeDuplexRequest.$Properties): Invok
   const { service, method } = scalars(m);
   return {
     type: 'invokeDuplex',
+    ...toLeaderFromProto(m.toLeader),
     service: printable('the name of a service', service, MAX_SERVICE_NAME),
     method: printable('the name of a method', method, MAX_SERVICE_NAME),
   };
+}
+
+function toLeaderFromProto(m: proto.ToLeader.$Properties | null | undefined): Pick<InvokeDuplexRequest, 'toLeader'> {
+  if (!m) return {};
+  const { group, standIn } = scalars(m);
+  return { toLeader: { group: groupId(group), standIn } };
 }
 
 type Invocation = Pick<InvokeRequest, 'service' | 'method' | 'payload'>;

@@ -17,7 +17,7 @@ export function responseToProto(response: ServiceResponse): ResponseFields {
     case 'write':
       return response.value === undefined
         ? { write: { index: response.index, onlyCommitted: true } }
-        : { write: { index: response.index, value: response.value } };
+        : { write: { index: response.index, value: response.value, refused: response.refused ?? null } };
     case 'query':
       return { query: { index: response.index, value: response.value } };
     case 'status':
@@ -44,8 +44,10 @@ export function responseToProto(response: ServiceResponse): ResponseFields {
 /** Throws `InvalidArgumentError` on an id or a setting that is not valid, otherwise `ProtocolError`. */
 export function responseFromProto(m: ResponseFields): ServiceResponse {
   if (m.write) {
-    const { index, value, onlyCommitted } = scalars(m.write);
-    return { type: 'write', index, value: onlyCommitted ? undefined : ownBytes(plainBytes(value)) };
+    const { index, value, onlyCommitted, refused } = scalars(m.write);
+    if (onlyCommitted) return { type: 'write', index, value: undefined };
+    const bytes = ownBytes(plainBytes(value));
+    return refused ? { type: 'write', index, value: bytes, refused } : { type: 'write', index, value: bytes };
   }
   if (m.query) {
     const { index, value } = scalars(m.query);

@@ -362,6 +362,8 @@ const setting: fc.Arbitrary<Setting> = fc.record(
   { requiredKeys: ['name', 'value', 'scope'] },
 );
 
+const toLeader = fc.record({ group, standIn: fc.boolean() });
+
 export const request: fc.Arbitrary<ServiceRequest | StreamRequest> = fc.oneof(
   fc.record({
     type: fc.constant('write' as const),
@@ -444,6 +446,13 @@ export const request: fc.Arbitrary<ServiceRequest | StreamRequest> = fc.oneof(
     method: settingName,
     payload,
   }) as fc.Arbitrary<InvokeRequest | InvokeStreamRequest>,
+  fc.record({
+    type: fc.constant('invokeStream' as const),
+    service: settingName,
+    method: settingName,
+    payload,
+    toLeader,
+  }),
 );
 
 const clientMessage: fc.Arbitrary<ClientMessage> = fc.oneof(
@@ -474,6 +483,7 @@ const clientMessage: fc.Arbitrary<ClientMessage> = fc.oneof(
     request: fc.oneof(
       request,
       fc.record({ type: fc.constant('invokeDuplex' as const), service: settingName, method: settingName }),
+      fc.record({ type: fc.constant('invokeDuplex' as const), service: settingName, method: settingName, toLeader }),
     ),
   }),
   fc.record({ type: fc.constant('pull' as const), id: positive, count: positiveInt32 }),
@@ -591,6 +601,12 @@ export const status: fc.Arbitrary<NodeStatus> = fc
 
 export const response: fc.Arbitrary<ServiceResponse> = fc.oneof(
   fc.record({ type: fc.constant('write' as const), index: uint53, value: optional(payload) }),
+  fc.record({
+    type: fc.constant('write' as const),
+    index: uint53,
+    value: payload,
+    refused: fc.constant(true as const),
+  }),
   fc.record({ type: fc.constant('query' as const), index: uint53, value: payload }),
   fc.record({ type: fc.constant('status' as const), status }),
   fc.record({ type: fc.constant('takeSnapshot' as const), index: uint53, size: uint53 }),

@@ -8,9 +8,11 @@ import type {
   SnapshotSource,
   StoredSnapshot,
 } from '../../ports/app.js';
+import type { AppHost } from '../../ports/app-host.js';
 import type { DurableState } from '../../ports/durable-state.js';
+import type { MountedService } from '../../ports/mounted-service.js';
 import type { AccessRole } from '../../model/access.js';
-import { encodeError, unwrapResponse } from './app-responses.js';
+import { encodeError, isError, unwrapResponse } from './app-responses.js';
 import type { AppCodec } from './codec.js';
 import { wrapApp, type WrapRules } from './wrap-app.js';
 
@@ -40,6 +42,10 @@ export interface TypedApp<C, R, Q = C, A = R> {
   validate?(command: C, info: ValidationInfo): void;
   /** The role that a client needs to write the command: `write` without this method. */
   roleOfCommand?(command: C): AccessRole;
+  /** See `RaftApp.attachToHost`. The host takes and returns bytes, so use the codec. */
+  attachToHost?(host: AppHost): void;
+  /** See `RaftApp.servicesToMount`. It is read once, by `typedApp`. */
+  readonly servicesToMount?: readonly MountedService[];
   readonly comparison?: AppComparison;
   /** `applied` needs the responses as bytes, so it is only for a `RaftApp`. */
   readonly durableState?: DurableState & { readonly applied?: never };
@@ -54,6 +60,7 @@ export interface CodedApp<C, R, Q = C, A = R> extends RaftApp {
 export const TYPED_APP_RULES = {
   apply: 'own',
   query: 'own',
+  isRefusal: 'unsupported',
   install: 'own',
   validate: 'own',
   version: 'forward',
@@ -73,11 +80,11 @@ export const TYPED_APP_RULES = {
   entryEvaluator: 'unsupported',
   commandAfterRestore: 'unsupported',
   previewLog: 'unsupported',
-  attachToHost: 'unsupported',
+  attachToHost: 'forward',
   prepareHandover: 'unsupported',
   describeCode: 'unsupported',
   prepareErasure: 'unsupported',
-  servicesToMount: 'unsupported',
+  servicesToMount: 'forward',
 } as const satisfies WrapRules<TypedApp<unknown, unknown>>;
 
 /**
@@ -124,6 +131,7 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
         ? result.then((value) => codec.answer.encode(value))
         : codec.answer.encode(result);
     },
+    isRefusal: isError,
     install: (snapshot) => app.install(snapshot),
     validate: (payload, info) => {
       const command = codec.command.decode(payload);

@@ -6,6 +6,7 @@ import {
   InvalidArgumentError,
   MethodNotFoundError,
   OverloadedError,
+  type RaftError,
 } from '../../model/errors.js';
 import type { GroupId } from '../../model/ids.js';
 import { because } from '../../model/reason.js';
@@ -21,6 +22,7 @@ import type { MethodContext, MountedService } from '../../ports/mounted-service.
 import type { CallContext } from '../../ports/transport.js';
 import { abortable } from './abortable.js';
 import type { Forwarder } from './forwarder.js';
+import { duringTerm, type TermWatch } from './leader-streams.js';
 
 const DEFAULT_MAX_CALLS = 16_384;
 /**
@@ -86,22 +88,24 @@ export class Mounts {
     }
   }
 
-  stream(request: InvokeStreamRequest, context: CallContext): AsyncIterable<InvokeItem> {
+  /** @param term is set if the stream ends with the leader's term. */
+  stream(request: InvokeStreamRequest, context: CallContext, term?: TermWatch): AsyncIterable<InvokeItem> {
     const method = findMethod(this.services, request, 'stream');
     if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
-    return this.#responses(request.service, context, (call) => method.handle(request.payload, call));
+    return this.#responses(request.service, context, term, (call) => method.handle(request.payload, call));
   }
 
   duplex(
     request: InvokeDuplexRequest,
     messages: AsyncIterable<Uint8Array>,
     context: CallContext,
+    term?: TermWatch,
   ): AsyncIterable<InvokeItem> {
     const method = findDuplex(this.services, request);
     if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
     // A method that waits for the caller's next message must end when the node closes, which the transport cannot
     // know.
-    return this.#responses(request.service, context, (call) =>
+    return this.#responses(request.service, context, term, (call) =>
       method.handle(abortable(messages, call.signal, asError), call),
     );
   }
@@ -109,22 +113,25 @@ export class Mounts {
   #responses(
     service: string,
     context: CallContext,
+    term: TermWatch | undefined,
     handle: (call: MethodCall) => AsyncIterable<Uint8Array>,
   ): AsyncIterable<InvokeItem> {
-    return { [Symbol.asyncIterator]: () => this.#iterate(service, context, handle) };
+    return { [Symbol.asyncIterator]: () => this.#iterate(service, context, term, handle) };
   }
 
   /** Avoids a generator, whose `return` would wait for an item that is still being produced. */
   #iterate(
     service: string,
     context: CallContext,
+    term: TermWatch | undefined,
     handle: (call: MethodCall) => AsyncIterable<Uint8Array>,
   ): AsyncIterator<InvokeItem> {
     const call = this.#begin(service, context);
     const end = (): void => this.#end(service, call);
     let source: AsyncIterator<Uint8Array>;
     try {
-      source = handle(call)[Symbol.asyncIterator]();
+      const open = (): AsyncIterator<Uint8Array> => handle(call)[Symbol.asyncIterator]();
+      source = term === undefined ? open() : duringTerm(term, open, (error) => call.abort(error));
     } catch (error) {
       end();
       throw error;
@@ -180,11 +187,11 @@ function asError(reason: unknown): Error {
   return reason instanceof Error ? reason : new AbortedError('unknown', reason);
 }
 
-/** The transport's call context, with a signal that also aborts when the node closes. */
+/** The transport's call context, with a signal that also aborts when the node closes or a stream's term ends. */
 class MethodCall implements MethodContext {
   readonly #context: CallContext;
   #controller: AbortController | undefined;
-  #closed: ClosedError | undefined;
+  #closed: RaftError | undefined;
   #removeListener: (() => void) | undefined;
 
   constructor(context: CallContext) {
@@ -234,7 +241,7 @@ class MethodCall implements MethodContext {
     return this.#context.room?.();
   }
 
-  abort(reason: ClosedError): void {
+  abort(reason: RaftError): void {
     this.#closed ??= reason;
     this.#controller?.abort(reason);
   }

@@ -11,17 +11,21 @@ import type {
   ServiceResponse,
   StreamItem,
   StreamRequest,
+  ToLeader,
   WatchStatusRequest,
   WriteRequest,
 } from '../../model/service.js';
+import type { RaftApp } from '../../ports/app.js';
 import { settleEnd } from '../../ports/call-handler.js';
 import type { Clock } from '../../ports/clock.js';
 import type { CallContext, ResponseEnd } from '../../ports/transport.js';
+import { isRefusal } from '../app/refusals.js';
 import type { Events, HostEvents } from '../events.js';
 import { keepState } from '../group/keep-state.js';
 import type { GroupDriver } from '../group/group-driver.js';
 import type { RaftGroup } from '../group/group.js';
 import type { CopyGuard } from '../host/copy-guard.js';
+import { termWatch, type TermWatch } from './leader-streams.js';
 import type { Mounts } from './mounts.js';
 import type { WriteCaller, WriteResult } from '../group/proposals.js';
 import type { ReadCaller, ReadResult } from '../group/read-queue.js';
@@ -83,9 +87,9 @@ export class Service {
     try {
       this.#guard.check();
       if (request.type === 'write') {
-        const { writes, failure } = this.#driver(request.group);
+        const { app, writes, failure } = this.#driver(request.group);
         const { session, sequence, window, payload, acknowledge = 'apply' } = request;
-        writes.write(payload, { session, sequence, window, acknowledge }, failure, context, new Writer(end));
+        writes.write(payload, { session, sequence, window, acknowledge }, failure, context, new Writer(app, end));
       } else if (request.type === 'query') {
         const { reads, failure } = this.#driver(request.group);
         const options = { level: request.level, timeout: context.remaining };
@@ -181,8 +185,12 @@ export class Service {
       case 'readSnapshot':
         return this.#group(request.group).readSnapshot(context.signal);
       case 'invokeStream':
-        return this.#mounts().stream(request, context);
+        return this.#mounts().stream(request, context, this.#termOf(request.toLeader));
     }
+  }
+
+  #termOf(toLeader: ToLeader | undefined): TermWatch | undefined {
+    return toLeader && termWatch(this.#group(toLeader.group), this.#events, toLeader.standIn);
   }
 
   duplex(
@@ -190,7 +198,7 @@ export class Service {
     messages: AsyncIterable<Uint8Array>,
     context: CallContext,
   ): AsyncIterable<InvokeItem> {
-    return this.#open(() => this.#mounts().duplex(request, messages, context));
+    return this.#open(() => this.#mounts().duplex(request, messages, context, this.#termOf(request.toLeader)));
   }
 
   /** The status now, whenever it changes, and once per interval. Only the newest is kept for a slow reader. */
@@ -245,14 +253,17 @@ export class Service {
 
 /** A client that waits for a write. */
 class Writer implements WriteCaller {
+  readonly #app: RaftApp;
   readonly #end: ResponseEnd;
 
-  constructor(end: ResponseEnd) {
+  constructor(app: RaftApp, end: ResponseEnd) {
+    this.#app = app;
     this.#end = end;
   }
 
   resolve({ index, value }: WriteResult<Uint8Array | undefined>): void {
-    this.#end.resolve({ type: 'write', index, value });
+    if (isRefusal(this.#app, value)) this.#end.resolve({ type: 'write', index, value, refused: true });
+    else this.#end.resolve({ type: 'write', index, value });
   }
 
   reject(error: RaftError): void {

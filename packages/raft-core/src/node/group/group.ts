@@ -19,6 +19,7 @@ import {
 } from '../../model/service.js';
 import type { CallContext } from '../../ports/transport.js';
 import type { SessionTable } from '../../sessions/session-table.js';
+import { rejectingRefusals } from '../app/refusals.js';
 import { retryDuringChanges } from '../calls/retry-during-changes.js';
 import { addReplicaAsLeader } from './add-replica.js';
 import type {
@@ -113,6 +114,7 @@ export class RaftGroup {
    * Appends a command and waits until it is applied here. With `acknowledge: 'commit'` it waits only for the commit,
    * and returns no value. A follower forwards the write if `HostOptions.forward` is set. The payload is copied before
    * this returns.
+   * @throws {AppError} if a `typedApp` refuses the command.
    * @throws {RaftError} `outcome` says whether the command may be applied anyway.
    */
   write(payload: Uint8Array, options?: ApplyOptions): Promise<WriteResult>;
@@ -128,8 +130,10 @@ export class RaftGroup {
     origin?: CallContext,
   ): Promise<WriteResult<Uint8Array | undefined>> {
     warnOfUnknownOptions('RaftGroup.write', options, WRITE_OPTIONS);
-    const { writes, failure } = this.#driver;
-    return new Promise((resolve, reject) => writes.write(payload, options, failure, origin, { resolve, reject }));
+    const { app, writes, failure } = this.#driver;
+    return new Promise((resolve, reject) =>
+      writes.write(payload, options, failure, origin, rejectingRefusals(app, { resolve, reject })),
+    );
   }
 
   /**
