@@ -194,6 +194,13 @@ describe('a client of real nodes', function () {
         await ended;
       });
 
+    it('sees a stream end when its group is stopped at the node', async () => {
+      await using client = through(follower);
+      const stream = client.stream(SERVICE, 'Idle', REFUSE);
+      await stream.next();
+      await Promise.all([rejects(stream.next(), TERM_ENDED), follower.host.stopGroup('main')]);
+    });
+
     it('gets no stream for the leader from a follower', async () => {
       const connection = await network.client().connect(follower.address);
       const toLeader = { group: leader.host.group('main').id, standIn: false };

@@ -41,6 +41,6 @@ describe('a wrapped app', () => {
   it('does not compile without a rule for each member', () => {
     const { prepareHandover: _, ...rules } = TYPED_APP_RULES;
     // @ts-expect-error: prepareHandover has no rule.
-    wrapApp('a wrapper', typedApp(new Counter(), jsonCodec()), rules);
+    wrapApp('a wrapper', typedApp(new Counter(), jsonCodec()), { ...rules, isRefusal: 'own' });
   });
 });

@@ -20,13 +20,15 @@ export function termWatch(group: RaftGroup, events: Events<HostEvents>, standIn:
     if (standIn ? leader === undefined : role !== 'leader') throw new NotLeaderError(leaderElsewhere);
     const end = (): void =>
       onEnd(new LeadershipLostError(`the stream was sent to the leader of term ${term}, which is gone: call again`));
+    const onStop = (): void => {
+      if (group.failure !== undefined) end();
+    };
     const unsubscribers = [
       events.on('state', (event) => {
         if (event.group === group.id && (event.term !== term || event.leader !== leader)) end();
       }),
-      events.on('stopped', (event) => {
-        if (event.group === group.id) end();
-      }),
+      events.on('stopped', onStop),
+      events.on('groupChanged', onStop),
     ];
     return () => {
       for (const unsubscribe of unsubscribers) unsubscribe();

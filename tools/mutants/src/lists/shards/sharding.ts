@@ -347,8 +347,8 @@ export const SHARDING: readonly Mutant[] = [
     'a-recovery-ignores-a-refused-map',
     'hosts learn only committed maps',
     'recovery/amend-map',
-    'directoryCodec.response.decode(value);',
-    'void value;',
+    'size <= Math.max(least, 1)) throw error;',
+    'size <= Math.max(least, 1)) return map;',
   ),
   sharding(
     'a-recovery-drops-the-rest-of-a-large-map',
