@@ -162,6 +162,7 @@ export type {
   ChangeMembershipResponse,
   TransferLeadershipRequest,
   TransferLeadershipResponse,
+  ToLeader,
   TuneRequest,
   SettingValue,
   SettingScope,
