@@ -28,6 +28,14 @@ export {
   type StoredSnapshot,
   type TypedCommand,
 } from '@lolraft/raft-core';
+export type {
+  CommandRefusal,
+  Feed,
+  FeedItem,
+  FollowOptions,
+  WatchedResult,
+  WatchQueryOptions,
+} from '@lolraft/raft-core';
 export { RaftClient } from '@lolraft/raft-client';
 export { FsSnapshots } from '@lolraft/snapshot-fs';
 export { openStorage, type StorageName, type StorageOptions } from '@lolraft/data-directory';

@@ -1,5 +1,18 @@
-import type { AppCodec, WriteResult } from '@lolraft/raft-core';
-import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
+import type {
+  AppCodec,
+  Feed,
+  FeedItem,
+  FollowOptions,
+  WatchedResult,
+  WatchQueryOptions,
+  WriteResult,
+} from '@lolraft/raft-core';
+import {
+  CALLER_OPTIONS,
+  decodeCommands,
+  decodeResults,
+  warnOfUnknownOptions,
+} from '@lolraft/raft-core/client/internal';
 import type { CallerOptions } from './calls/calls.js';
 import type { RaftClient, ReadOptions } from './raft-client.js';
 
@@ -32,6 +45,16 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
   async read(query: Q, options?: ReadOptions): Promise<A> {
     const { value } = await this.client.read(this.#codec.query.encode(query), options);
     return this.#codec.answer.decode(value);
+  }
+
+  /** See `RaftClient.follow`. */
+  follow(options?: FollowOptions): Feed<FeedItem<C>> {
+    return decodeCommands(this.client.follow(options), this.#codec.command);
+  }
+
+  /** See `RaftClient.watch`. */
+  watch(query: Q, options?: WatchQueryOptions): Feed<WatchedResult<A>> {
+    return decodeResults(this.client.watch(this.#codec.query.encode(query), options), this.#codec.answer);
   }
 
   /**

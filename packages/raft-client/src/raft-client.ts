@@ -2,6 +2,9 @@ import type {
   Acknowledge,
   AddedReplica,
   ChangedMembership,
+  Feed,
+  FeedItem,
+  FollowOptions,
   MemberChange,
   NodeId,
   NodeStatus,
@@ -18,6 +21,8 @@ import type {
   StreamRequest,
   TakenSnapshot,
   TransferredLeadership,
+  WatchedResult,
+  WatchQueryOptions,
   WriteRequest,
   WriteResponse,
 } from '@lolraft/raft-core';
@@ -26,12 +31,14 @@ import {
   CALLER_OPTIONS,
   ClosedError,
   copyRequest,
+  FOLLOW_OPTIONS,
   forwarded,
   groupId,
   READ_OPTIONS,
   replicaRequest,
   waitFor,
   warnOfUnknownOptions,
+  WATCH_OPTIONS,
 } from '@lolraft/raft-core/client/internal';
 import { AddressBook } from './leader/address-book.js';
 import {
@@ -44,6 +51,7 @@ import {
 } from './administration.js';
 import { type Call, type CallEnd, unexpectedResponse, type ResponseTo } from './calls/call.js';
 import { type CallerOptions, Calls, type CallSelector } from './calls/calls.js';
+import { type FeedDeps, follow, watch } from './calls/feeds.js';
 import { LeaderCalls } from './leader/leader-calls.js';
 import { LeaderSearch } from './leader/leader-search.js';
 import type { Link } from './connections/link.js';
@@ -426,6 +434,36 @@ export class RaftClient implements AsyncDisposable {
   ): AsyncGenerator<Uint8Array, void, undefined> {
     warnOfUnknownOptions('RaftClient.duplex', options, SERVICE_STREAM_OPTIONS);
     return this.#services.duplex({ type: 'invokeDuplex', service, method }, messages, options);
+  }
+
+  /**
+   * Yields each command that the app has got after the position `after`, once and in order, and then waits for more.
+   * It continues through failovers. It needs the role `admin`.
+   * @throws {RaftError} from the loop: `PositionGoneError` if no node has the position, `ForeignPositionError`, or the
+   * last error if no node has served the feed for the client's `timeout`.
+   */
+  follow(options: FollowOptions = {}): Feed<FeedItem> {
+    warnOfUnknownOptions('RaftClient.follow', options, FOLLOW_OPTIONS);
+    return follow(this.#feedDeps, options);
+  }
+
+  /**
+   * Yields the result of a query, which is linearizable, and then each time that commands have changed it. A slow
+   * consumer gets only the newest. It continues through failovers, and never goes back to an older state.
+   * @throws {RaftError} from the loop: the error of the query, or as `follow`.
+   */
+  watch(payload: Uint8Array, options: WatchQueryOptions = {}): Feed<WatchedResult> {
+    warnOfUnknownOptions('RaftClient.watch', options, WATCH_OPTIONS);
+    return watch(this.#feedDeps, payload, options);
+  }
+
+  get #feedDeps(): FeedDeps {
+    return {
+      options: this.#options,
+      services: this.#services,
+      addresses: () => this.addresses,
+      isClosed: () => (this.#parent ?? this).#closing !== undefined,
+    };
   }
 
   /**

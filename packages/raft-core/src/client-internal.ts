@@ -1,6 +1,7 @@
 // The values that `lolraft/client` needs, without the code of a node. Only for other packages of lol, and not stable.
 export { linkSignal, onAbort, raceAbort } from './internal/abort.js';
 export { AsyncQueue } from './internal/async-queue.js';
+export { CancellableGenerator } from './internal/cancellable-generator.js';
 export { backoff } from './internal/backoff.js';
 export { errorMessage } from './internal/error-message.js';
 export { interopDefault } from './internal/interop-default.js';
@@ -32,6 +33,7 @@ export {
   DeadlineExceededError,
   EntryTooLargeError,
   errorData,
+  ForeignPositionError,
   GroupExistsError,
   GroupNotFoundError,
   GroupRemovedError,
@@ -45,6 +47,7 @@ export {
   NotLeaderError,
   OverloadedError,
   PermissionDeniedError,
+  PositionGoneError,
   ProtocolError,
   QuorumAtRiskError,
   RaftError,
@@ -84,6 +87,16 @@ export { unwrapResponse } from './node/app/app-responses.js';
 export { jsonCodec } from './node/app/codec.js';
 export { checkAppMethods, TYPED_APP_RULES, typedApp } from './node/app/typed-app.js';
 export { wrapApp } from './node/app/wrap-app.js';
+export {
+  decodeCommands,
+  decodeResults,
+  FOLLOW_OPTIONS,
+  isSameValue,
+  itemsOf,
+  WATCH_OPTIONS,
+} from './node/feed/items.js';
+export { checkPosition } from './node/feed/position.js';
+export { decodeCommandPage, decodeResultPage, encodeFeedRequest, FEED_SERVICE } from './node/feed/protocol.js';
 export { AwakeClock } from './node/awake-clock.js';
 export { systemClock } from './node/system-clock.js';
 export { waitAtMost, waitFor } from './node/wait-for.js';

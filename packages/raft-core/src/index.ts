@@ -100,9 +100,11 @@ export {
   ClosedError,
   UnavailableError,
   GroupNotFoundError,
+  ForeignPositionError,
   GroupExistsError,
   GroupRemovedError,
   MethodNotFoundError,
+  PositionGoneError,
   ProtocolError,
   CorruptionError,
   StorageFailedError,
@@ -280,3 +282,7 @@ export {
   type StoredSession,
 } from './sessions/session-table.js';
 export type { FrozenSession, SessionEntry, SessionState, EntryDecision } from './sessions/session-registry.js';
+
+// The feed of commands, and watched queries.
+export type { Feed, FeedItem, FollowOptions, WatchedResult, WatchQueryOptions } from './node/feed/items.js';
+export type { CommandRefusal } from './node/feed/outcomes.js';

@@ -56,7 +56,7 @@ export class NodeClient extends RaftClient {
   }
 
   /** Call it with the standing at the start, and after each change. */
-  follow({ hasLeader, hasHadLeader, isMember, failure }: Standing): void {
+  updateStanding({ hasLeader, hasHadLeader, isMember, failure }: Standing): void {
     this.#hasHadLeader ||= hasHadLeader;
     if (failure instanceof RemovedError) this.#removal.abort(failure);
     else if (hasLeader) this.#isStarting = false;

@@ -138,7 +138,7 @@ export async function startNode<C, R, Q, A>(
     const { leader, lastTerm } = group.status();
     const hasLeader = leader !== undefined;
     // Only a leader writes an entry, and a new log has the term 0.
-    client.follow({ hasLeader, hasHadLeader: hasLeader || lastTerm > 0, isMember, failure: group.failure });
+    client.updateStanding({ hasLeader, hasHadLeader: hasLeader || lastTerm > 0, isMember, failure: group.failure });
   };
   // The group may have stopped already, so its events alone do not suffice.
   follow();

@@ -132,7 +132,7 @@ export async function replayBundle(
     app.snapshot?.() ?? app.fold?.(backup, commandsOf(bundle.entries(header.index), await readSessions(), signal));
   if (state === undefined) throw new InvalidArgumentError('this app takes no snapshots');
   try {
-    const newHeader = { ...header, index, term, time, results: undefined, checks: undefined };
+    const newHeader = { ...header, index, term, time, results: undefined, checks: undefined, outcomes: undefined };
     const bytes = encodeResource(newHeader, encodeSessions(sessions.freeze()), shown('saving', state.read()));
     await writeFile(file, bytes, { mode: 0o600 });
   } finally {

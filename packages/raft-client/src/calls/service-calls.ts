@@ -9,6 +9,7 @@ import type {
 } from '@lolraft/raft-core';
 import {
   AbortedError,
+  CancellableGenerator,
   ClosedError,
   InternalError,
   NotLeaderError,
@@ -23,7 +24,6 @@ import type { CallerOptions, Calls } from './calls.js';
 import { OutgoingMessages } from './outgoing-messages.js';
 import type { LeaderCalls } from '../leader/leader-calls.js';
 import type { LeaderSearch } from '../leader/leader-search.js';
-import { CancellableGenerator } from './cancellable-generator.js';
 import { asRaftError, type Link } from '../connections/link.js';
 import type { Links } from '../connections/links.js';
 import type { NodeCalls } from './node-calls.js';

@@ -64,6 +64,9 @@ export type Outcome = 'not_applied' | 'unknown';
  *   `addReplica`.
  * - `METHOD_NOT_FOUND`: The node has no such service or method.
  * - `ALREADY_EXISTS`: What the call would create exists already.
+ * - `POSITION_GONE`: The commands after this position of a feed are compacted, or their outcomes are not known. Begin
+ *   again with a result of `watch`.
+ * - `FOREIGN_POSITION`: The position is of another cluster or group, or of entries that a restore or recovery has lost.
  * - `PROTOCOL`: A peer or client has violated the protocol.
  * - `INTERNAL`: A bug in lol, or corrupt memory. The outcome is `unknown`. The node's log says more.
  */
@@ -110,6 +113,8 @@ export type ErrorCode =
   | 'UNAUTHENTICATED'
   | 'PERMISSION_DENIED'
   | 'ALREADY_EXISTS'
+  | 'POSITION_GONE'
+  | 'FOREIGN_POSITION'
   | 'INTERNAL';
 
 export interface RaftErrorOptions {
@@ -311,6 +316,22 @@ export class MethodNotFoundError extends RaftError {
   constructor(service: string, method: string, why?: string) {
     const what = `this node has no method ${service}/${method} of that kind`;
     super('METHOD_NOT_FOUND', why === undefined ? what : `${what}: ${why}`);
+  }
+}
+
+const BEGIN_AGAIN = 'To begin again, take a result of watch, and follow from its position';
+
+/** A feed cannot continue without a gap: the next commands are compacted, or their outcomes are not known. */
+export class PositionGoneError extends RaftError {
+  constructor(why: string) {
+    super('POSITION_GONE', `the position of the feed is gone: ${why}. ${BEGIN_AGAIN}`);
+  }
+}
+
+/** The position of a feed is not in this group's history. The consumer may have seen commands that the group lacks. */
+export class ForeignPositionError extends RaftError {
+  constructor(why: string) {
+    super('FOREIGN_POSITION', `the position of the feed belongs to another history: ${why}. ${BEGIN_AGAIN}`);
   }
 }
 

@@ -18,6 +18,15 @@ import type {
   WaitOptions,
   WriteOptions,
 } from './calls/call-options.js';
+import {
+  decodeCommands,
+  decodeResults,
+  type Feed,
+  type FeedItem,
+  type FollowOptions,
+  type WatchedResult,
+  type WatchQueryOptions,
+} from './feed/items.js';
 import type { RaftGroup } from './group/group.js';
 import { RaftHost } from './host/host.js';
 import type { WriteResult } from './group/proposals.js';
@@ -152,6 +161,16 @@ export class RaftNode<C, R, Q = C, A = R> {
   async readAt(query: Q, options?: ReadOptions): Promise<ReadResult<A>> {
     const { index, value } = await this.#group.read(this.#codec.query.encode(query), options);
     return { index, value: this.#codec.answer.decode(value) };
+  }
+
+  /** See `RaftGroup.follow`. */
+  follow(options?: FollowOptions): Feed<FeedItem<C>> {
+    return decodeCommands(this.#group.follow(options), this.#codec.command);
+  }
+
+  /** See `RaftGroup.watch`. */
+  watch(query: Q, options?: WatchQueryOptions): Feed<WatchedResult<A>> {
+    return decodeResults(this.#group.watch(this.#codec.query.encode(query), options), this.#codec.answer);
   }
 
   /** See `RaftGroup.takeSnapshot`. */

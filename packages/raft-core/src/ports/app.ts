@@ -114,6 +114,9 @@ export interface RaftApp {
   /** Reads the current state without changing it. A throw fails only this query. */
   query(request: Uint8Array): MaybePromise<Uint8Array>;
 
+  /** @internal Whether a response of `apply` says that the app has refused the command. */
+  isRefusal?(response: Uint8Array): boolean;
+
   /**
    * @internal Replaces `query` in an app that queues its queries.
    * @param timeLeft the milliseconds for which the caller still waits. At most 0 after its timeout or abort.
@@ -226,6 +229,9 @@ export interface RaftApp {
   readonly servicesToMount?: readonly MountedService[];
 
   readonly comparison?: AppComparison;
+
+  /** @internal The entries are not the commands of users, or their inputs are private: no `follow`, and no `watch`. */
+  readonly hasPrivateLog?: true;
 }
 
 /** See `RaftApp.commandAfterRestore`. */

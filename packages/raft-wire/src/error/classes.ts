@@ -12,6 +12,7 @@ import {
   DataLossError,
   DeadlineExceededError,
   EntryTooLargeError,
+  ForeignPositionError,
   GroupExistsError,
   GroupNotFoundError,
   GroupRemovedError,
@@ -24,6 +25,7 @@ import {
   NotLeaderError,
   OverloadedError,
   PermissionDeniedError,
+  PositionGoneError,
   ProtocolError,
   QuorumAtRiskError,
   RaftError,
@@ -89,6 +91,8 @@ const CLASSES = {
   APP_ERROR: AppError,
   METHOD_NOT_FOUND: MethodNotFoundError,
   ALREADY_EXISTS: RaftError,
+  POSITION_GONE: PositionGoneError,
+  FOREIGN_POSITION: ForeignPositionError,
   INTERNAL: InternalError,
 } satisfies Record<ErrorCode, unknown>;
 

@@ -47,14 +47,21 @@ export function isError(bytes: Uint8Array): boolean {
   return bytes[0] === ERROR_PREFIX[0] && ERROR_PREFIX.every((byte, i) => bytes[i] === byte);
 }
 
+/** The code and outcome of an error response. */
+export function errorHead(bytes: Uint8Array): Pick<AppError, 'appCode' | 'outcome'> {
+  const code = decoder.decode(bytes.subarray(ERROR_PREFIX.length, comparedLength(bytes)));
+  const outcome = code.startsWith(UNKNOWN_OUTCOME) ? 'unknown' : 'not_applied';
+  return { appCode: code.replace(UNKNOWN_OUTCOME, ''), outcome };
+}
+
 /** Returns a command's response unchanged. @throws {AppError} if the response encodes an error. */
 export function unwrapResponse(bytes: Uint8Array): Uint8Array {
   if (!isError(bytes)) return bytes;
   const mark = bytes.indexOf(DATA_MARK, ERROR_PREFIX.length);
   const end = mark < 0 ? bytes.length : mark;
-  const [code = '', ...message] = decoder.decode(bytes.subarray(ERROR_PREFIX.length, end)).split('\n');
-  const outcome = code.startsWith(UNKNOWN_OUTCOME) ? 'unknown' : 'not_applied';
-  throw new AppError(code.replace(UNKNOWN_OUTCOME, ''), message.join('\n'), {
+  const [, ...message] = decoder.decode(bytes.subarray(ERROR_PREFIX.length, end)).split('\n');
+  const { appCode, outcome } = errorHead(bytes);
+  throw new AppError(appCode, message.join('\n'), {
     outcome,
     details: bytes.subarray(end + 1),
   });

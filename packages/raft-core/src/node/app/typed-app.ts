@@ -10,7 +10,7 @@ import type {
 } from '../../ports/app.js';
 import type { DurableState } from '../../ports/durable-state.js';
 import type { AccessRole } from '../../model/access.js';
-import { encodeError, unwrapResponse } from './app-responses.js';
+import { encodeError, isError, unwrapResponse } from './app-responses.js';
 import type { AppCodec } from './codec.js';
 import { wrapApp, type WrapRules } from './wrap-app.js';
 
@@ -63,12 +63,14 @@ export const TYPED_APP_RULES = {
   roleOfCommand: 'forward',
   comparison: 'forward',
   durableState: 'forward',
+  isRefusal: 'unsupported',
   applyInSteps: 'unsupported',
   queryInSteps: 'unsupported',
   queryWithDeadline: 'unsupported',
   roleOfQuery: 'unsupported',
   beforeLocalRead: 'unsupported',
   prepareEntry: 'unsupported',
+  hasPrivateLog: 'unsupported',
   runCalls: 'unsupported',
   entryEvaluator: 'unsupported',
   commandAfterRestore: 'unsupported',
@@ -124,6 +126,7 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
         ? result.then((value) => codec.answer.encode(value))
         : codec.answer.encode(result);
     },
+    isRefusal: isError,
     install: (snapshot) => app.install(snapshot),
     validate: (payload, info) => {
       const command = codec.command.decode(payload);

@@ -8,6 +8,7 @@ import type { Clock } from '../../ports/clock.js';
 import { drawNonce } from '../../ports/snapshot-names.js';
 import type { SnapshotOwner, SnapshotStore } from '../../ports/snapshots.js';
 import type { StoredState } from '../../ports/storage.js';
+import { OUTCOMES_SINCE } from '../feed/stored-outcomes.js';
 import {
   encodeResource,
   encodeSummedResource,
@@ -69,9 +70,9 @@ export async function* changeSnapshot(
     const term = termOf === undefined ? header.term : termOf(header.term);
     if (!Number.isSafeInteger(term) || term < header.term)
       throw new InvalidArgumentError(`a snapshot of term ${header.term} cannot be restored at term ${term}`);
-    // The digest of results belongs to the log of the old cluster.
+    // The digest of results and the outcomes belong to the log of the old cluster.
     yield* encodeResource(
-      { ...header, index, term, results: undefined },
+      { ...header, index, term, results: undefined, outcomes: undefined },
       sessions,
       stateOf === undefined ? state : stateOf(state),
     );
@@ -121,7 +122,8 @@ export async function importSnapshot(
     const { index, term, time, checkpoint } = header;
     const { cluster, group } = owner;
     const configuration = typeof initial === 'function' ? initial(header) : initial;
-    const newHeader = { cluster, group, index, term, time, configuration, configurationIndex: 0, checkpoint };
+    const outcomes = configuration.clusterVersion >= OUTCOMES_SINCE ? header.outcomes : undefined;
+    const newHeader = { cluster, group, index, term, time, configuration, configurationIndex: 0, checkpoint, outcomes };
     const nonce = drawNonce(() => clock.random(), checkpoint === undefined ? 'plain' : 'checkpoint');
     const writer = await store.create(owner, { index, term, nonce });
     const saved = await storePieces(writer, clock, encodeSummedResource(newHeader, sessions, state));

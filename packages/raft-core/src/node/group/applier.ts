@@ -5,6 +5,7 @@ import type { AppliedCommand, RaftApp, Steps } from '../../ports/app.js';
 import type { Clock } from '../../ports/clock.js';
 import type { Applied, SessionTable } from '../../sessions/session-table.js';
 import { classifyBatch, type ClassifiedBatch } from './classify-batch.js';
+import { Outcomes } from '../feed/outcomes.js';
 import { SLICE_MS, stepUntil } from '../app/steps.js';
 
 /** The hooks by which replica comparison observes and limits the applier. */
@@ -26,6 +27,8 @@ export interface ApplierDeps {
   readonly comparison?: ApplyObserver;
   /** Later entries wait, although they are committed. */
   readonly applyLimit?: number;
+  /** While true, no batch is begun. Whoever ends that wakes the group. */
+  readonly pausesApply?: boolean;
   /** Committed entries from `from` to at most `to`. Synchronous if they are cached, otherwise read from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
   /** Reports the results of the entries from `firstIndex` on. An entry that cannot have a caller has `undefined`. */
@@ -56,6 +59,7 @@ export class Applier {
   #time: number;
   /** The sessions as of `#applied`, except while a batch is being applied. */
   #sessions: SessionTable;
+  #outcomes: Outcomes;
   #workTime = 0;
   #busy = false;
   #paused = false;
@@ -69,6 +73,8 @@ export class Applier {
   #rest: EntryBatch | undefined;
 
   constructor(deps: ApplierDeps, applied: number, time: number, sessions: SessionTable) {
+    // An applier that begins after a snapshot gets its outcomes with the install.
+    this.#outcomes = new Outcomes({ index: applied, term: 0, time });
     this.#deps = deps;
     this.#sessions = sessions;
     this.#applied = applied;
@@ -103,6 +109,11 @@ export class Applier {
 
   get sessions(): SessionTable {
     return this.#sessions;
+  }
+
+  /** What has become of the commands up to `applied`. */
+  get outcomes(): Outcomes {
+    return this.#outcomes;
   }
 
   get held(): boolean {
@@ -140,7 +151,8 @@ export class Applier {
   }
 
   /** Resumes applying after the app's state was replaced with the state at `index`. */
-  replaced(index: number, time: number, sessions: SessionTable): void {
+  replaced(index: number, time: number, sessions: SessionTable, outcomes: Outcomes): void {
+    this.#outcomes = outcomes;
     this.#replacing = false;
     this.#sessions = sessions;
     this.#applied = index;
@@ -176,6 +188,7 @@ export class Applier {
     this.#continueBatch(deadline);
     while (!this.#stopped && !this.busy && !this.#paused && this.#applied < this.#committed) {
       if (deps.comparison?.blocksApply === true) return;
+      if (deps.pausesApply === true) return;
       const from = this.#applied + 1;
       const to = Math.min(this.#committed, deps.applyLimit ?? Infinity);
       if (from > to) return;
@@ -354,6 +367,7 @@ export class Applier {
       results.push(this.#sessions.settle(entry, decision, response));
       entry.index++;
     }
+    this.#outcomes.add(this.#deps.app, commands, responses);
     this.#deps.comparison?.applied(batch, commands, responses);
     this.#deps.onApplied(batch.firstIndex, results);
     this.#deps.onBatch(batch, commands.length, milliseconds);

@@ -3,6 +3,7 @@ import type { RaftLog } from '../../consensus/log/log.js';
 import type { ConsensusState } from '../../consensus/state.js';
 import type { AccessRole } from '../../model/access.js';
 import { findMember, isJoint, membersOf, type Configuration } from '../../model/configuration.js';
+import { copyBytes } from '../../model/copy-bytes.js';
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { InvalidArgumentError, type RaftError } from '../../model/errors.js';
 import type { GroupId, NodeId } from '../../model/ids.js';
@@ -43,6 +44,19 @@ import type {
   WriteOptions,
 } from '../calls/call-options.js';
 import type { Forward } from '../calls/forwarder.js';
+import { followPages } from '../feed/follow.js';
+import {
+  type Feed,
+  type FeedItem,
+  FOLLOW_OPTIONS,
+  type FollowOptions,
+  itemsOf,
+  WATCH_OPTIONS,
+  type WatchedResult,
+  type WatchQueryOptions,
+} from '../feed/items.js';
+import { ReplicaReader } from '../feed/replica-reader.js';
+import { watchPages } from '../feed/watch.js';
 import type { GroupDriver, PendingCalls } from './group-driver.js';
 import { refuseRemoval } from './keep-state.js';
 import { followsLeader } from '../comparison/deps.js';
@@ -171,6 +185,29 @@ export class RaftGroup {
     const { reads, failure } = this.#driver;
     const { room } = options;
     return new Promise((resolve, reject) => reads.read(payload, options, failure, { resolve, reject, room }));
+  }
+
+  /**
+   * Yields each command that the app has got after the position `after`, once and in order, and then waits for more.
+   * It works on every replica, and continues through elections.
+   * @throws {RaftError} from the loop: `PositionGoneError`, `ForeignPositionError`, `UnavailableError` if this node
+   * reaches no leader for `limits.readTimeout`, or the reason why the group has stopped.
+   */
+  follow(options: FollowOptions = {}): Feed<FeedItem> {
+    warnOfUnknownOptions('RaftGroup.follow', options, FOLLOW_OPTIONS);
+    const { after } = options;
+    return itemsOf((signal) => followPages(new ReplicaReader(this.#driver, signal, false), after), options.signal);
+  }
+
+  /**
+   * Yields the result of a query, which is linearizable, and then each time that commands have changed it. A slow
+   * consumer gets only the newest.
+   * @throws {RaftError} from the loop: the error of the query, or as `follow`.
+   */
+  watch(payload: Uint8Array, options: WatchQueryOptions = {}): Feed<WatchedResult> {
+    warnOfUnknownOptions('RaftGroup.watch', options, WATCH_OPTIONS);
+    const query = copyBytes(payload);
+    return itemsOf((signal) => watchPages(new ReplicaReader(this.#driver, signal, false), query), options.signal);
   }
 
   /** @internal A read for the node's own checks. The app may refuse it, so it does not count as a call. */

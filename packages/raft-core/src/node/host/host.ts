@@ -42,6 +42,7 @@ import type { HostLimits } from '../limits.js';
 import { LogMemory } from '../disk/log-memory.js';
 import type { HandoverReason } from '../group/handover.js';
 import { failedChecks } from '../calls/host-problems.js';
+import { feedService } from '../feed/feed-service.js';
 import { Mounts } from '../calls/mounts.js';
 import { neededRole } from '../calls/needed-role.js';
 import { Outbox } from './outbox.js';
@@ -322,7 +323,9 @@ export class RaftHost {
     };
     try {
       await this.#groups.load(stored);
-      this.#mounts = new Mounts(typeof mounting === 'function' ? mounting(this) : mounting, this.#forwarder);
+      const feeds = feedService((id) => this.#mounts.findGroup((group) => this.#driver(group), id));
+      const services = typeof mounting === 'function' ? mounting(this) : mounting;
+      this.#mounts = new Mounts([...services, feeds], this.#forwarder);
       this.copyGuard.begin(this.#clock);
       await this.#transport.start(identity, this.#handlers());
       this.#isListening = true;

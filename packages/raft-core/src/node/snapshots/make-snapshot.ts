@@ -8,6 +8,7 @@ import type { DurableState } from '../../ports/durable-state.js';
 import { drawNonce } from '../../ports/snapshot-names.js';
 import { SessionTable, type FrozenSessions } from '../../sessions/session-table.js';
 import { encodeSessions } from '../../sessions/table-codec.js';
+import { OUTCOMES_SINCE, storeOutcomes } from '../feed/stored-outcomes.js';
 import { classifyBatch } from '../group/classify-batch.js';
 import { beginCheckpoint } from './durable/begin-checkpoint.js';
 import { BlockBuffer } from './format/block-buffer.js';
@@ -34,6 +35,8 @@ export function makeSnapshot(
   const { consensus, applier, owner } = deps;
   const index = applier.applied;
   const { term, configuration, configurationIndex } = consensus.describe(index);
+  const hasOutcomes =
+    deps.app.hasPrivateLog !== true && Math.min(configuration.clusterVersion, maxClusterVersion) >= OUTCOMES_SINCE;
   const header: ResourceHeader = {
     cluster: owner.cluster,
     group: deps.group,
@@ -46,6 +49,7 @@ export function makeSnapshot(
         : configuration,
     configurationIndex,
     ...deps.comparison.storeDigests(),
+    ...(hasOutcomes && { outcomes: storeOutcomes(applier.outcomes) }),
   };
   let source: SnapshotSource;
   let checkpoint: ResourceHeader['checkpoint'];

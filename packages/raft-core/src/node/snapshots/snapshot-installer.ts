@@ -97,11 +97,11 @@ export class SnapshotInstaller {
   }
 
   #installed(record: TaggedRecord, loaded: LoadedState, milliseconds: number): void {
-    const { index, time, sessions, digests, unappliedIndex } = loaded;
+    const { index, time, sessions, outcomes, digests, unappliedIndex } = loaded;
     const { clock, events, group, applier } = this.#deps;
     const { size } = record;
     this.#rereads = 0;
-    applier.replaced(index, time, sessions);
+    applier.replaced(index, time, sessions, outcomes);
     this.#deps.installed(index);
     this.#deps.step({ type: 'snapshotInstalled', now: clock.now(), index });
     if (this.#stopped) return;

@@ -11,6 +11,8 @@ import type { SessionTable } from '../../sessions/session-table.js';
 import { abortable } from '../calls/abortable.js';
 import { readSessionTable } from './format/read-session-table.js';
 import type { StoredDigests } from '../comparison/result-digest.js';
+import type { Outcomes } from '../feed/outcomes.js';
+import { loadOutcomes, type StoredOutcomes } from '../feed/stored-outcomes.js';
 import { openResource } from './format/resource.js';
 import type { Measure, SummedBytes } from './format/resource-blocks.js';
 import { openSnapshotBytes } from './parts/open-snapshot.js';
@@ -26,6 +28,7 @@ export interface LoadedState {
   /** Log time of that entry, in milliseconds. */
   readonly time: number;
   readonly sessions: SessionTable;
+  readonly outcomes: Outcomes;
   readonly digests: StoredDigests;
   /** For files that are ahead of their checkpoint: see `Divergence.unappliedIndex`. */
   readonly unappliedIndex?: number | undefined;
@@ -46,6 +49,7 @@ export class RecordedSnapshot implements StoredSnapshot {
   #failure: { readonly error: unknown } | undefined;
   /** The table's bytes, once the resource was opened. */
   #sessions: readonly Uint8Array[] | undefined;
+  #outcomes: StoredOutcomes | undefined;
 
   constructor(store: SnapshotStore, clock: Clock, record: TaggedRecord, signal: AbortSignal) {
     this.index = record.index;
@@ -91,7 +95,8 @@ export class RecordedSnapshot implements StoredSnapshot {
   /** @throws as `table`. */
   async load(): Promise<LoadedState> {
     const sessions = await this.table();
-    return { index: this.index, time: this.time, sessions, digests: this.digests };
+    const outcomes = loadOutcomes(this.#outcomes, this);
+    return { index: this.index, time: this.time, sessions, outcomes, digests: this.digests };
   }
 
   /** Only errors thrown here count as read errors, not those of the consumer. */
@@ -119,6 +124,7 @@ export class RecordedSnapshot implements StoredSnapshot {
         );
       this.#sessions = sessions;
       this.digests = header;
+      this.#outcomes = header.outcomes;
       this.position = header.checkpoint?.position;
       yield* state;
     } finally {

@@ -118,10 +118,10 @@ export const DUPLEX: readonly Mutant[] = [
     'if (outgoing?.hasBegun === true)',
     'if (outgoing?.hasBegun === undefined && outgoing)',
   ),
-  client(
+  core(
     'leaving-a-silent-stream-blocks',
     'section 5: everything settles',
-    'calls/cancellable-generator',
+    'internal/cancellable-generator',
     'this.#controller.abort();',
     '',
   ),

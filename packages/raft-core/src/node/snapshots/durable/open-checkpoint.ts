@@ -66,7 +66,7 @@ async function recoverUpTo(
   to: number,
   signal: AbortSignal,
 ): Promise<LoadedState> {
-  const { sessions } = base;
+  const { sessions, outcomes } = base;
   const slicer = new TimeSlicer(deps.clock);
   let { index, time } = base;
   let unappliedIndex: number | undefined;
@@ -80,6 +80,7 @@ async function recoverUpTo(
     const responses = commands.length === 0 ? [] : await applied.responses(commands);
     if (responses.length !== commands.length)
       throw new CorruptionError(`the app has stored ${responses.length} responses for ${commands.length} commands`);
+    outcomes.add(deps.app, commands, responses);
     const entry = new EntryCursor(batch);
     let next = 0;
     for (const decision of decisions) {
@@ -98,5 +99,5 @@ async function recoverUpTo(
     time = batch.time(index);
     await slicer.yieldIfDue();
   }
-  return { index, time, sessions, digests: digest.store(), unappliedIndex };
+  return { index, time, sessions, outcomes, digests: digest.store(), unappliedIndex };
 }

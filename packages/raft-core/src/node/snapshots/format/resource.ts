@@ -6,6 +6,7 @@ import { clusterId, groupId, type ClusterId, type GroupId } from '../../../model
 import { CHECKPOINT_VERSION, SNAPSHOT_VERSION } from '../../../model/snapshot-record.js';
 import { readU64, writeU64 } from '../../../model/u64.js';
 import type { StoredResults } from '../../comparison/result-digest.js';
+import { isStoredOutcomes, type StoredOutcomes } from '../../feed/stored-outcomes.js';
 import { FILL_BYTES, BlockBuffer } from './block-buffer.js';
 import { type CheckpointHeader, isCheckpointHeader } from './checkpoint-header.js';
 import {
@@ -36,6 +37,8 @@ export interface ResourceHeader {
   readonly results?: StoredResults | undefined;
   /** @internal See `StoredDigests`. It counts only with `results`. */
   readonly checks?: readonly number[] | undefined;
+  /** @internal For feeds, from cluster version 11 on. */
+  readonly outcomes?: StoredOutcomes | undefined;
   /** @internal Only in a checkpoint. */
   readonly checkpoint?: CheckpointHeader | undefined;
   /** @internal The keys at which shards began, if the state was joined from them. Older builds ignore it. */
@@ -95,7 +98,8 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
     };
     const { results, checks, checkpoint, splitKeys } = parsed;
     if (splitKeys !== undefined && !areStrings(splitKeys)) throw new TypeError('the split keys are not strings');
-    const { shardPolicy } = parsed;
+    const { shardPolicy, outcomes } = parsed;
+    if (outcomes !== undefined && !isStoredOutcomes(outcomes)) throw new TypeError('the outcomes are invalid');
     if (shardPolicy !== undefined && !(shardPolicy instanceof Object)) throw new TypeError('the policy is no object');
     if (checks !== undefined && !areIntegers(checks)) throw new TypeError('checks are not integers');
     if (checkpoint !== undefined && !isCheckpointHeader(checkpoint)) throw new TypeError('the checkpoint is invalid');
@@ -110,6 +114,7 @@ export function decodeHeader(bytes: Uint8Array): ResourceHeader {
       configuration: parseConfiguration(parsed['configuration']),
       ...(results !== undefined && { results }),
       ...(checks !== undefined && { checks }),
+      ...(outcomes !== undefined && { outcomes }),
       ...(checkpoint !== undefined && { checkpoint }),
       ...(splitKeys !== undefined && { splitKeys }),
       ...(parsed['isOnlyGroup'] === true && { isOnlyGroup: true }),

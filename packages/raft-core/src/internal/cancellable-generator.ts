@@ -1,4 +1,4 @@
-import { linkSignal } from '@lolraft/raft-core/client/internal';
+import { linkSignal } from './abort.js';
 
 const DONE: IteratorReturnResult<undefined> = { done: true, value: undefined };
 

@@ -1,0 +1,350 @@
+import { buffer } from 'node:stream/consumers';
+import {
+  type AppliedCommand,
+  changeSnapshot,
+  type FeedItem,
+  ForeignPositionError,
+  type NodeId,
+  PositionGoneError,
+  RESTORE_GAP,
+} from '@lolraft/raft-core';
+import { waitFor } from '@lolraft/raft-core/internal';
+import { expect } from 'chai';
+import { afterEach, describe, it } from 'mocha';
+import { FeedCluster, groupOf, type SumApp, sumApp, type SumNode, type SumOptions } from './support/feed-cluster.js';
+
+const NEGATIVE = { appCode: 'NEGATIVE', outcome: 'not_applied' };
+const commandsOf = (items: FeedItem<number>[]): number[] => items.map(({ command }) => command);
+
+describe('feeds and watches', () => {
+  const clusters: FeedCluster[] = [];
+  afterEach(async () => {
+    for (const cluster of clusters.splice(0)) await cluster.close();
+  });
+
+  async function start(size: number, options?: () => SumOptions): Promise<FeedCluster> {
+    const cluster = new FeedCluster(size, options);
+    clusters.push(cluster);
+    await cluster.start();
+    await cluster.until(
+      () => cluster.running.every((node) => groupOf(node).configuration.clusterVersion === 11),
+      'the cluster has begun',
+    );
+    await cluster.settle();
+    return cluster;
+  }
+
+  /** Writes 1, a retry of it, a refused command, and 2. */
+  async function writeMixed(cluster: FeedCluster): Promise<void> {
+    const leader = await cluster.leader();
+    const { session } = await cluster.done(leader.openSession());
+    await cluster.done(leader.write(1, { session, sequence: 1 }));
+    await cluster.done(leader.closeSession(session));
+    const { lastIndex } = groupOf(leader).log;
+    await cluster.fails(leader.write(1, { session, sequence: 1 }));
+    expect(groupOf(leader).log.lastIndex, 'the retry is in the log').to.be.above(lastIndex);
+    await cluster.write(-5, 2);
+  }
+
+  async function expectMixed(cluster: FeedCluster, source: Pick<SumNode, 'follow'>): Promise<void> {
+    const items = await cluster.take(source.follow(), 3);
+    expect(items.map(({ command, refusal }) => [command, refusal])).to.deep.equal([
+      [1, undefined],
+      [-5, NEGATIVE],
+      [2, undefined],
+    ]);
+    expect(await cluster.next(source.follow({ after: items[1]?.position }))).to.deep.equal(items[2]);
+  }
+
+  describe('follow', () => {
+    it('leaves out dropped retries and marks refusals, on each node and on a client', async () => {
+      const cluster = await start(3);
+      await writeMixed(cluster);
+      for (const source of [...cluster.running, cluster.client()]) await expectMixed(cluster, source);
+    });
+
+    it('yields each command once while leaders fail', async () => {
+      const cluster = await start(3);
+      const client = cluster.client();
+      const feed = client.follow();
+      const seen: number[] = [];
+      for (let round = 0; round < 3; round++) {
+        const leader = await cluster.leader();
+        const [follower] = cluster.others(leader) as [SumNode];
+        const { position } = await cluster.next(follower.watch(null));
+        const local = follower.follow({ after: position });
+        const first = cluster.take(local, 20);
+        const commands = Array.from({ length: 20 }, (_, i) => 20 * round + i);
+        const writes = Promise.all(commands.map((command) => client.write(command)));
+        const items = [await cluster.next(feed)];
+        await cluster.stop(leader.id);
+        await cluster.done(writes);
+        await cluster.done(client.write(1000));
+        items.push(...(await cluster.take(feed, 20)));
+        expect(items.slice(0, 20)).to.deep.equal(await first);
+        expect(commandsOf(items)).to.have.members([...commands, 1000]);
+        seen.push(...items.map(({ index }) => index));
+        await cluster.start([leader.id]);
+      }
+      expect(seen).to.deep.equal([...new Set(seen)].sort((a, b) => a - b));
+    });
+
+    const kinds: Record<string, () => () => SumOptions> = {
+      snapshot: () => () => ({}),
+      fold() {
+        const fold: SumApp['fold'] = () => ({ read: () => [Buffer.from('3')] });
+        return () => ({ app: { ...sumApp(), fold }, compaction: { method: 'fold' } });
+      },
+    };
+    for (const [kind, options] of Object.entries(kinds))
+      it(`knows the outcomes before a ${kind} after a restart`, async () => {
+        const cluster = await start(1, options());
+        await writeMixed(cluster);
+        await cluster.done(cluster.node('n1').takeSnapshot());
+        await cluster.restart('n1');
+        await expectMixed(cluster, cluster.node('n1'));
+      });
+
+    it('knows the outcomes of files that are ahead of their checkpoint', async () => {
+      const inner = sumApp();
+      const responses = new Map<number, Uint8Array>();
+      let last = { index: 0, term: 0 };
+      const app: SumApp = {
+        ...inner,
+        apply(commands) {
+          const results = inner.apply(commands) as Uint8Array[];
+          commands.forEach(({ index }, i) => responses.set(index, results[i] as Uint8Array));
+          last = commands.at(-1) as AppliedCommand;
+          return results;
+        },
+        durableState: {
+          checkpoint: () => ({ read: () => [], sync: () => undefined }),
+          open: () => undefined,
+          applied: {
+            position: () => ({ id: 'files', index: last.index, term: last.term }),
+            responses: (commands) => commands.map(({ index }) => responses.get(index) as Uint8Array),
+          },
+        },
+      };
+      const cluster = await start(1, () => ({ app }));
+      await writeMixed(cluster);
+      await cluster.done(cluster.node('n1').checkpoint());
+      await cluster.write(-6, 3);
+      await cluster.restart('n1');
+      const items = await cluster.take(cluster.node('n1').follow(), 5);
+      expect(commandsOf(items)).to.deep.equal([1, -5, 2, -6, 3]);
+      expect(commandsOf(items.filter(({ refusal }) => refusal !== undefined))).to.deep.equal([-5, -6]);
+    });
+
+    it('fails after a compaction, and begins again from a result of watch', async () => {
+      const cluster = await start(3);
+      const client = cluster.client();
+      await cluster.write(1, 2);
+      const { position } = await cluster.next(client.follow());
+      for (const node of cluster.running) await cluster.done(groupOf(node).compact());
+      for (const source of [cluster.node('n1'), client])
+        for (const after of [undefined, position])
+          expect(await cluster.fails(source.follow({ after }).next())).to.be.instanceOf(PositionGoneError);
+      const now = await cluster.next(client.watch(null));
+      await cluster.write(4);
+      expect([now.value, (await cluster.next(client.follow({ after: now.position }))).command]).to.deep.equal([3, 4]);
+    });
+
+    it('fails if a compaction overtakes a slow consumer, and skips nothing', async () => {
+      const cluster = await start(1, () => ({ compaction: { trailingEntries: 10 } }));
+      const node = cluster.node('n1');
+      await cluster.write(...Array.from({ length: 1000 }, (_, i) => i));
+      const feed = node.follow();
+      const seen = [(await cluster.next(feed)).command];
+      await cluster.done(node.takeSnapshot());
+      const rest = async (): Promise<void> => {
+        for await (const { command } of feed) seen.push(command);
+      };
+      expect(await cluster.fails(rest())).to.be.instanceOf(PositionGoneError);
+      expect(seen).to.deep.equal([...seen.keys()]);
+    });
+
+    it('keeps the position of an idle consumer if no command was compacted', async () => {
+      const cluster = await start(1);
+      await writeMixed(cluster);
+      const after = (await cluster.take(cluster.node('n1').follow(), 3))[2]?.position;
+      for (let i = 0; i < 2; i++) {
+        await cluster.done((await cluster.leader()).openSession());
+        await cluster.done(groupOf(cluster.node('n1')).compact());
+        await cluster.restart('n1');
+      }
+      await cluster.write(7);
+      expect((await cluster.next(cluster.node('n1').follow({ after }))).command).to.equal(7);
+    });
+
+    it('asks the other nodes if the leader lacks the position', async () => {
+      const cluster = await start(3);
+      const leader = await cluster.leader();
+      const [late, keeper] = cluster.others(leader).map(({ id }) => id) as [NodeId, NodeId];
+      await cluster.stop(late);
+      await writeMixed(cluster);
+      const last = (await cluster.take(leader.follow(), 3))[2]?.position;
+      await cluster.done(groupOf(leader).compact());
+      await cluster.start([late]);
+      await cluster.settle();
+      await cluster.done(leader.transferLeadership(late));
+      expect(await cluster.codeOf(cluster.node(late).follow())).to.equal('POSITION_GONE');
+      expect(groupOf(cluster.node(keeper)).log.baseIndex).to.equal(0);
+      await expectMixed(cluster, cluster.client());
+      await cluster.write(9);
+      expect((await cluster.next(cluster.node(late).follow({ after: last }))).command).to.equal(9);
+    });
+
+    it('refuses the positions of entries that a recovery has dropped', async () => {
+      const cluster = await start(3);
+      const leader = await cluster.leader();
+      const [{ id }] = cluster.others(leader) as [SumNode];
+      await cluster.write(1);
+      await cluster.stop(id);
+      await cluster.write(2, 3, 4);
+      const [kept, ...lost] = await cluster.take(leader.follow(), 4);
+      await cluster.stopAll();
+      await cluster.start([id]);
+      const node = cluster.node(id);
+      const { lastIndex, lastTerm } = groupOf(node).log;
+      const recovery = { lastIndex, lastTerm, term: node.status().term, removed: [], commands: [] };
+      await cluster.done(node.host.recoverGroup('main', recovery));
+      for (const commands of [[], [5, 6, 7, 8]]) {
+        await cluster.write(...commands);
+        for (const { position: after } of lost)
+          expect(await cluster.fails(node.follow({ after }).next())).to.be.instanceOf(ForeignPositionError);
+      }
+      expect((await cluster.next(node.follow({ after: kept?.position }))).command).to.equal(5);
+    });
+
+    it('refuses the positions of the cluster before a restore', async () => {
+      const old = await start(1);
+      await old.write(1, -5);
+      await old.done(old.node('n1').takeSnapshot());
+      async function* backup(): AsyncGenerator<Uint8Array> {
+        for await (const part of old.node('n1').readSnapshot(new AbortController().signal)) yield part.bytes;
+      }
+      const bytes = await old.done(buffer(backup()));
+      expect(bytes.includes('NEGATIVE') && !bytes.includes('secret'), 'it has the code, and no message').to.equal(true);
+      await old.write(2);
+      const after = (await old.take(old.node('n1').follow(), 3))[2]?.position;
+      async function* restore(): AsyncGenerator<Uint8Array> {
+        yield bytes;
+      }
+      const sameId = { cluster: { id: old.node('n1').clusterId } };
+      const withGap = () => changeSnapshot(restore(), { index: (index) => index + RESTORE_GAP });
+      for (const [options, code] of [
+        [{ restore }, 'FOREIGN_POSITION'],
+        [{ restore, ...sameId }, 'FOREIGN_POSITION'],
+        [{ restore: withGap, ...sameId }, 'POSITION_GONE'],
+      ] as const) {
+        const cluster = await start(1, () => options);
+        const node = cluster.node('n1');
+        const { position } = await cluster.next(node.watch(null));
+        await cluster.write(7, 8, 9);
+        expect(await cluster.codeOf(node.follow({ after }))).to.equal(code);
+        expect((await cluster.next(node.follow({ after: position }))).command).to.equal(7);
+      }
+    });
+
+    it('refuses a bad position, and an app with a private log', async () => {
+      const open = await start(1);
+      const closed = await start(1, () => ({ app: { ...sumApp(), hasPrivateLog: true } }));
+      for (const source of [open.node('n1'), open.client()])
+        expect(await open.codeOf(source.follow({ after: '12' }))).to.equal('INVALID_ARGUMENT');
+      for (const source of [closed.node('n1'), closed.client()])
+        for (const feed of [source.follow(), source.watch(null)])
+          expect(await closed.codeOf(feed)).to.equal('INVALID_ARGUMENT');
+    });
+  });
+
+  describe('watch', () => {
+    it('yields only changes, and to a slow consumer only the newest', async () => {
+      const cluster = await start(3);
+      const feeds = [...cluster.running, cluster.client()].map((source) => source.watch(null));
+      const values = (): Promise<number[]> => Promise.all(feeds.map(async (feed) => (await cluster.next(feed)).value));
+      const pass = (): Promise<void> => cluster.done(waitFor(cluster.clock, 100));
+      expect(await values()).to.deep.equal([0, 0, 0, 0]);
+      const changed = values();
+      await cluster.write(0, -1);
+      await pass();
+      await cluster.write(1);
+      expect(await changed).to.deep.equal([1, 1, 1, 1]);
+      for (let i = 0; i < 5; i++) await cluster.write(1).then(pass);
+      expect(await values()).to.deep.equal([6, 6, 6, 6]);
+    });
+
+    it('continues at the next leader, without an older or repeated result', async () => {
+      const cluster = await start(3);
+      const client = cluster.client();
+      const feed = client.watch(null);
+      await cluster.write(1);
+      expect((await cluster.next(feed)).value).to.equal(1);
+      const next = cluster.next(feed);
+      const leader = await cluster.leader();
+      cluster.isolate(leader);
+      await cluster.done((await cluster.nextLeader(leader)).write(1));
+      expect((await next).value).to.equal(2);
+    });
+
+    it('gives the exact position of a query that reads its state late', async () => {
+      let beforeQuery = (): Promise<unknown> => Promise.resolve();
+      const cluster = await start(1, () => ({ app: sumApp(() => beforeQuery()) }));
+      const node = cluster.node('n1');
+      const writes: Promise<unknown>[] = [];
+      beforeQuery = () => {
+        writes.push(node.write(1));
+        return waitFor(cluster.clock, 50);
+      };
+      const { value, position } = await cluster.next(node.watch(null));
+      await cluster.done(Promise.all(writes));
+      const items = await cluster.take(node.follow(), writes.length);
+      expect(items[value - 1]?.position).to.equal(position);
+    });
+  });
+
+  it('fail on a node that is cut off, or has stopped', async () => {
+    const cluster = await start(3);
+    await cluster.write(1);
+    const leader = await cluster.leader();
+    const [follower] = cluster.others(leader) as [SumNode];
+    for (const [node, code, harm] of [
+      [leader, 'UNAVAILABLE', () => cluster.isolate(leader)],
+      [follower, 'CLOSED', () => cluster.stop(follower.id)],
+    ] as const) {
+      const feeds = [node.follow(), node.watch(null)];
+      for (const feed of feeds) await cluster.next<unknown>(feed);
+      const codes = Promise.all(feeds.map((feed) => cluster.codeOf(feed)));
+      await harm();
+      expect(await codes).to.deep.equal([code, code]);
+    }
+  });
+
+  it('end when the consumer leaves or aborts, the client closes, or the cluster is gone', async () => {
+    const cluster = await start(1);
+    await cluster.write(1);
+    const waiting = async (source: Pick<SumNode, 'follow' | 'watch'>, signal?: AbortSignal) => {
+      const feeds = [source.follow({ signal }), source.watch(null, { signal })];
+      for (const feed of feeds) await cluster.next<unknown>(feed);
+      return feeds;
+    };
+    const codesAfter = async (source: Pick<SumNode, 'follow' | 'watch'>, end: () => unknown, signal?: AbortSignal) => {
+      const codes = Promise.all((await waiting(source, signal)).map((feed) => cluster.codeOf(feed)));
+      await end();
+      return codes;
+    };
+    const client = cluster.client();
+    for (const source of [cluster.node('n1'), client]) {
+      for (const feed of await waiting(source)) {
+        const next = feed.next();
+        await cluster.done<unknown>(feed.return());
+        expect((await next).done).to.equal(true);
+      }
+      const stop = new AbortController();
+      expect(await codesAfter(source, () => stop.abort(), stop.signal)).to.deep.equal(['ABORTED', 'ABORTED']);
+    }
+    expect(await codesAfter(client, () => client.close())).to.deep.equal(['CLOSED', 'CLOSED']);
+    for (const code of await codesAfter(cluster.client(), () => cluster.stopAll()))
+      expect(code).to.be.oneOf(['UNAVAILABLE', 'DEADLINE_EXCEEDED']);
+  });
+});

@@ -1,0 +1,90 @@
+// The feed of one replica.
+//
+// 1. It pulls from the log when the consumer asks, so it holds one page, and never delays a compaction.
+// 2. It checks a position only after it has caught up. An entry that it lacks then is of another history.
+// 3. It yields only what `Outcomes` lists. If the next command or its outcome is gone, it fails.
+import { copyBytes } from '../../model/copy-bytes.js';
+import { ForeignPositionError, PositionGoneError, UnavailableError } from '../../model/errors.js';
+import { waitFor } from '../wait-for.js';
+import type { FeedItem } from './items.js';
+import type { EntryMark, Outcomes } from './outcomes.js';
+import { positionOf, readPosition } from './position.js';
+import { type ReplicaReader, RETRY_DELAY } from './replica-reader.js';
+
+/** @limit Bytes of the log that a feed reads at once. A larger command comes alone. */
+const PAGE_BYTES = 64 * 1024;
+const PAGE_ENTRIES = 512;
+
+/** Yields the commands after a position. An empty page says that the position is valid, and the node in contact. */
+export async function* followPages(
+  reader: ReplicaReader,
+  after: string | undefined,
+): AsyncGenerator<FeedItem[], never, undefined> {
+  const mark = after === undefined ? undefined : readPosition(reader.history, after);
+  await reader.catchUp();
+  if (mark !== undefined) await verify(reader, mark);
+  for (let index = mark?.index ?? 0; ; ) {
+    const page = await readPage(reader, index);
+    yield page;
+    index = page.at(-1)?.index ?? index;
+    await reader.awaitCommand(index);
+  }
+}
+
+async function verify(reader: ReplicaReader, { index, term, time }: EntryMark): Promise<void> {
+  const known = await withLog(reader, index, async ({ start }): Promise<Partial<EntryMark>> => {
+    const { driver } = reader;
+    const { log } = driver.consensus.state;
+    if (index === start.index) return start;
+    if (index > driver.applier.applied) return {};
+    if (index < log.baseIndex) throw new PositionGoneError(`the log of this node begins after entry ${log.baseIndex}`);
+    if (index === log.baseIndex) return { term: log.termAt(index) ?? 0, time };
+    return (await driver.entries(index, index, PAGE_BYTES)).entry(index);
+  });
+  if (known.term !== term || known.time !== time)
+    throw new ForeignPositionError(`this log lacks its entry ${index} of term ${term}, as after a restore or recovery`);
+}
+
+function readPage(reader: ReplicaReader, after: number): Promise<FeedItem[]> {
+  return withLog(reader, after, async (outcomes) => {
+    const { driver, history } = reader;
+    const run = outcomes.runAfter(after);
+    if (run === undefined) return [];
+    const from = Math.max(run.first, after + 1);
+    const { baseIndex } = driver.consensus.state.log;
+    if (from <= baseIndex) throw new PositionGoneError(`the log of this node begins after entry ${baseIndex}`);
+    const to = Math.min(outcomes.last.index, from + PAGE_ENTRIES - 1);
+    // A compaction during the read may forget the runs.
+    const runs = outcomes.between(after, to);
+    const batch = await driver.entries(from, to, PAGE_BYTES);
+    batch.verify();
+    const page: FeedItem[] = [];
+    for (const { first, index: last, term, refusal } of runs)
+      for (let index = Math.max(first, from); index <= Math.min(last, batch.lastIndex); index++)
+        page.push({
+          position: positionOf(history, { index, term, time: batch.time(index) }),
+          index,
+          command: copyBytes(batch.payload(index)),
+          refusal: refusal && { ...refusal },
+        });
+    return page;
+  });
+}
+
+/**
+ * Calls `read` when the log may be read, and the outcomes after `index` are known. No read may start while the applier
+ * is held, because a snapshot may be about to replace the log.
+ */
+async function withLog<T>(reader: ReplicaReader, index: number, read: (outcomes: Outcomes) => Promise<T>): Promise<T> {
+  const { applier, clock, comparison, consensus, host } = reader.driver;
+  const deadline = clock.now() + host.limits.readTimeout;
+  for (reader.check(); applier.held || comparison.isVerifying; reader.check()) {
+    if (clock.now() >= deadline) throw new UnavailableError('this node is loading its state', 'not_applied');
+    await waitFor(clock, RETRY_DELAY, reader.signal);
+  }
+  const { outcomes } = applier;
+  outcomes.compacted(consensus.state.log.baseIndex);
+  if (index < outcomes.start.index)
+    throw new PositionGoneError(`this node knows only the commands after entry ${outcomes.start.index}`);
+  return await read(outcomes);
+}

@@ -1,0 +1,72 @@
+// What `follow` and `watch` take and yield, on nodes and on clients.
+import { onAbort } from '../../internal/abort.js';
+import { CancellableGenerator } from '../../internal/cancellable-generator.js';
+import { AbortedError } from '../../model/errors.js';
+import type { Codec } from '../app/codec.js';
+import type { CommandRefusal } from './outcomes.js';
+
+export interface WatchQueryOptions {
+  /** Ends the loop with an `AbortedError`. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface FollowOptions extends WatchQueryOptions {
+  /** The position of an item of `follow` or `watch`. Default: before the first command that the group ever had. */
+  readonly after?: string | undefined;
+}
+
+export const WATCH_OPTIONS = { signal: true };
+export const FOLLOW_OPTIONS = { ...WATCH_OPTIONS, after: true };
+
+/** A command that the app has got. */
+export interface FeedItem<C = Uint8Array> {
+  /** Store it with the effect of this item, and pass it as `after` to continue. Its text has no meaning or order. */
+  readonly position: string;
+  readonly index: number;
+  readonly command: C;
+  /** Set if a `typedApp` has refused the command. */
+  readonly refusal: CommandRefusal | undefined;
+}
+
+/** A result of a watched query. */
+export interface WatchedResult<A = Uint8Array> {
+  readonly value: A;
+  /** The value includes all commands up to this position, and no other. */
+  readonly position: string;
+}
+
+/** An endless sequence. Leaving the loop ends it, also while it waits. */
+export type Feed<T> = AsyncGenerator<T, void, undefined>;
+
+/** Yields the items of the pages one by one. */
+export function itemsOf<T>(
+  pages: (signal: AbortSignal) => AsyncIterable<readonly T[]>,
+  callerSignal: AbortSignal | undefined,
+): Feed<T> {
+  return new CancellableGenerator(async function* (signal) {
+    for await (const page of pages(signal))
+      for (const item of page) {
+        if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+        yield item;
+      }
+  }, callerSignal);
+}
+
+export function decodeCommands<C>(feed: Feed<FeedItem>, codec: Codec<C>): Feed<FeedItem<C>> {
+  return mapFeed(feed, (item) => ({ ...item, command: codec.decode(item.command) }));
+}
+
+export function decodeResults<A>(feed: Feed<WatchedResult>, codec: Codec<A>): Feed<WatchedResult<A>> {
+  return mapFeed(feed, ({ value, position }) => ({ value: codec.decode(value), position }));
+}
+
+function mapFeed<T, U>(feed: Feed<T>, map: (item: T) => U): Feed<U> {
+  return new CancellableGenerator(async function* (signal) {
+    onAbort(signal, () => void feed.return());
+    for await (const item of feed) yield map(item);
+  }, undefined);
+}
+
+export function isSameValue(a: WatchedResult | undefined, { value }: WatchedResult): boolean {
+  return a?.value.length === value.length && a.value.every((byte, i) => byte === value[i]);
+}

@@ -1,0 +1,31 @@
+import { ForeignPositionError, InvalidArgumentError } from '../../model/errors.js';
+import type { ClusterId, GroupId } from '../../model/ids.js';
+import type { EntryMark } from './outcomes.js';
+
+/** The log that a position belongs to. */
+export interface History {
+  readonly cluster: ClusterId;
+  readonly group: GroupId;
+}
+
+/** The format, the cluster, the group, and the entry's term, index and log time. Consumers store it. */
+const POSITION = /^1:([0-9a-f]{32}):([^:]{1,255}):(\d{1,16}):(\d{1,16}):(\d{1,16})$/;
+
+export function positionOf({ cluster, group }: History, { term, index, time }: EntryMark): string {
+  return `1:${cluster}:${group}:${term}:${index}:${time}`;
+}
+
+/** @throws {InvalidArgumentError} */
+export function checkPosition(position: unknown): RegExpExecArray {
+  const fields = typeof position === 'string' ? POSITION.exec(position) : null;
+  if (fields !== null) return fields;
+  throw new InvalidArgumentError('after must be the position of an item of follow or watch, unchanged');
+}
+
+/** @throws {InvalidArgumentError | ForeignPositionError} */
+export function readPosition(history: History, position: unknown): EntryMark {
+  const [, cluster, group, term, index, time] = checkPosition(position);
+  if (cluster !== history.cluster) throw new ForeignPositionError(`it is of cluster ${cluster}`);
+  if (group !== history.group) throw new ForeignPositionError('it is of another group');
+  return { term: Number(term), index: Number(index), time: Number(time) };
+}

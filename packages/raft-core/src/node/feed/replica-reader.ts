@@ -1,0 +1,92 @@
+import { AbortedError, type ErrorCode, InvalidArgumentError, RaftError, UnavailableError } from '../../model/errors.js';
+import { notApplied } from '../calls/call-errors.js';
+import type { ReadOptions } from '../calls/call-options.js';
+import type { GroupDriver } from '../group/group-driver.js';
+import { waitFor } from '../wait-for.js';
+import type { History } from './position.js';
+
+/** @limit Milliseconds without a command after which a feed or watch confirms that its node reaches a leader. */
+const CONFIRM_INTERVAL = 1_000;
+/** Milliseconds between two attempts of a read. */
+export const RETRY_DELAY = 50;
+
+/** An election or a busy node causes these. */
+const TRANSIENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['NOT_LEADER', 'DEADLINE_EXCEEDED', 'OVERLOADED']);
+
+/** How one feed or watch reads its replica. That may be a follower. */
+export class ReplicaReader {
+  readonly driver: GroupDriver;
+  readonly signal: AbortSignal;
+  readonly history: History;
+  readonly #isRemote: boolean;
+
+  /**
+   * @param isRemote A client looks for another node by itself. A local caller has none, and waits for an election.
+   * @throws {InvalidArgumentError} if the app has no feed.
+   */
+  constructor(driver: GroupDriver, signal: AbortSignal, isRemote: boolean) {
+    if (driver.app.hasPrivateLog === true)
+      throw new InvalidArgumentError(
+        'follow and watch are for a RaftApp: the log of a declared app or a shard is private. Use its own watch',
+      );
+    this.driver = driver;
+    this.signal = signal;
+    this.history = { cluster: driver.host.clusterId, group: driver.id };
+    this.#isRemote = isRemote;
+  }
+
+  /** @throws {RaftError} if the caller has left, or the replica has stopped or differs from the others. */
+  check(): void {
+    const { signal, driver } = this;
+    if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+    const failure = driver.failure ?? driver.comparison.refusal;
+    if (failure !== undefined) throw notApplied(failure);
+  }
+
+  /** Repeats a read during an election, for at most `limits.readTimeout`. */
+  async retry<T>(read: (options: ReadOptions) => Promise<T>): Promise<T> {
+    const { driver, signal } = this;
+    const { clock } = driver;
+    const deadline = clock.now() + driver.host.limits.readTimeout;
+    for (;;) {
+      this.check();
+      try {
+        return await read({ signal, timeout: deadline - clock.now() });
+      } catch (error) {
+        if (this.#isRemote || !(error instanceof RaftError && TRANSIENT.has(error.code))) throw error;
+        if (clock.now() + RETRY_DELAY >= deadline)
+          throw new UnavailableError(`this node cannot tell what is new: ${error.message}`, 'not_applied', error);
+      }
+      await waitFor(clock, RETRY_DELAY, signal);
+    }
+  }
+
+  /** Resolves when this replica has applied all that was committed before the call. */
+  catchUp(): Promise<unknown> {
+    const { driver } = this;
+    return this.retry(
+      (options) =>
+        new Promise((resolve, reject) =>
+          driver.reads.read(new Uint8Array(), options, driver.failure, { readState: () => undefined, resolve, reject }),
+        ),
+    );
+  }
+
+  /**
+   * Waits for a command after `index`. A node that is cut off gets none either, so it has to prove that it is not.
+   * @returns false after such a proof.
+   */
+  async awaitCommand(index: number): Promise<boolean> {
+    const { driver } = this;
+    const deadline = driver.clock.now() + CONFIRM_INTERVAL;
+    for (;;) {
+      this.check();
+      if (driver.applier.outcomes.last.index > index) return true;
+      const left = deadline - driver.clock.now();
+      if (left < 1) break;
+      await driver.feedWaiters.wait(driver.clock, left, this.signal);
+    }
+    await this.catchUp();
+    return false;
+  }
+}
