@@ -25,9 +25,11 @@ describe('feeds and watches', () => {
   async function start(size: number, options?: () => SumOptions): Promise<FeedCluster> {
     const cluster = new FeedCluster(size, options);
     clusters.push(cluster);
+    await cluster.recordMembers();
     await cluster.start();
     await cluster.until(
-      () => cluster.running.every((node) => groupOf(node).configuration.clusterVersion === 11),
+      () =>
+        cluster.running.every((node) => groupOf(node).configuration.clusterVersion === (options?.().maxVersion ?? 11)),
       'the cluster has begun',
     );
     await cluster.settle();
@@ -104,6 +106,18 @@ describe('feeds and watches', () => {
         await cluster.restart('n1');
         await expectMixed(cluster, cluster.node('n1'));
       });
+
+    it('stores no outcomes below cluster version 11, and does not guess them', async () => {
+      const cluster = await start(1, () => ({ maxVersion: 10 }));
+      await writeMixed(cluster);
+      await cluster.done(cluster.node('n1').takeSnapshot());
+      await cluster.restart('n1');
+      const node = cluster.node('n1');
+      expect(await cluster.codeOf(node.follow())).to.equal('POSITION_GONE');
+      const { position } = await cluster.next(node.watch(null));
+      await cluster.write(7);
+      expect((await cluster.next(node.follow({ after: position }))).command).to.equal(7);
+    });
 
     it('knows the outcomes of files that are ahead of their checkpoint', async () => {
       const inner = sumApp();

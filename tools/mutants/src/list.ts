@@ -39,6 +39,7 @@ import { MEMBERSHIP } from './lists/consensus/membership.js';
 import { METRICS } from './lists/adapters/metrics.js';
 import { MEMORY, ROCKSDB, STORAGE_PORT } from './lists/adapters/storage.js';
 import { REST } from './lists/consensus/rest.js';
+import { FEED } from './lists/node/feed.js';
 import { RAFT_APP } from './lists/node/raft-app.js';
 import { RESTORE } from './lists/node/restore.js';
 import { SECURITY } from './lists/adapters/security.js';
@@ -89,6 +90,7 @@ export const MUTANTS: readonly Mutant[] = [
   ...ERASURE,
   ...ARCHIVE,
   ...SESSIONS,
+  ...FEED,
   ...STORAGE_PORT,
   ...ROCKSDB,
   ...MEMORY,

@@ -8,6 +8,7 @@ import {
   type NodeOptions,
   type RaftError,
   type RaftGroup,
+  RaftHost,
   RaftNode,
   typedApp,
 } from '@lolraft/raft-core';
@@ -16,7 +17,7 @@ import { RaftAppClient, RaftClient } from '../../src/index.js';
 
 export type SumApp = CodedApp<number, number, null, number>;
 export type SumNode = RaftNode<number, number, null, number>;
-export type SumOptions = Partial<NodeOptions<number, number, null, number>>;
+export type SumOptions = Partial<NodeOptions<number, number, null, number>> & { readonly maxVersion?: number };
 
 /** Adds numbers, and refuses negative ones. @param beforeQuery makes its queries asynchronous. */
 export function sumApp(beforeQuery?: () => Promise<unknown>): SumApp {
@@ -49,9 +50,12 @@ export class FeedCluster extends MemoryCluster<SumNode, SumOptions> {
     this.#options = options;
   }
 
-  protected createNode(defaults: NodeDefaults, options?: SumOptions): Promise<SumNode> {
+  protected async createNode(defaults: NodeDefaults, options?: SumOptions): Promise<SumNode> {
     const snapshots = new MemorySnapshots({ place: this.#bucket });
-    return RaftNode.start({ ...defaults, app: sumApp(), snapshots, ...this.#options(), ...options });
+    const { app = sumApp(), restore, maxVersion: max = 11, ...rest } = { ...this.#options(), ...options };
+    const groups = { main: { app, restore } };
+    const host = await RaftHost.start({ ...defaults, snapshots, ...rest, services: [], groups }, { min: 1, max });
+    return RaftNode.of(host, app.codec);
   }
 
   client(): RaftAppClient<number, number, null, number> {

@@ -52,6 +52,8 @@ const errors: core.RaftError[] = [
   new core.SnapshotNotFoundError('gone'),
   new core.SnapshotExistsError('twice'),
   new core.UnknownEntryError('kind 9'),
+  new core.PositionGoneError('compacted'),
+  new core.ForeignPositionError('it is of another group'),
   new core.AppFailedError(2 ** 40, new Error('boom')),
   new core.AppError('SESSION_GONE', 'session 5 is gone', { details: Uint8Array.of(5, 0, 255) }),
   new core.AppError('NOT_LEADER', 'a code that is one of ours too', { outcome: 'unknown', retryable: true }),

@@ -10,6 +10,7 @@ import type { FeedItem } from './items.js';
 import type { EntryMark, Outcomes } from './outcomes.js';
 import { positionOf, readPosition } from './position.js';
 import { type ReplicaReader, RETRY_DELAY } from './replica-reader.js';
+import { OUTCOMES_SINCE } from './stored-outcomes.js';
 
 /** @limit Bytes of the log that a feed reads at once. A larger command comes alone. */
 const PAGE_BYTES = 64 * 1024;
@@ -84,7 +85,12 @@ async function withLog<T>(reader: ReplicaReader, index: number, read: (outcomes:
   }
   const { outcomes } = applier;
   outcomes.compacted(consensus.state.log.baseIndex);
-  if (index < outcomes.start.index)
-    throw new PositionGoneError(`this node knows only the commands after entry ${outcomes.start.index}`);
+  if (index < outcomes.start.index) {
+    const isStored = consensus.state.configuration.clusterVersion >= OUTCOMES_SINCE;
+    const hint = isStored
+      ? ''
+      : `. Below cluster version ${OUTCOMES_SINCE}, a restart forgets those before its snapshot`;
+    throw new PositionGoneError(`this node knows only the commands after entry ${outcomes.start.index}${hint}`);
+  }
   return await read(outcomes);
 }
