@@ -56,10 +56,19 @@ describe('follow and watch', () => {
       const { position: after } = (await asReader.watch(null).next()).value ?? {};
       const feeds = [asAdmin.follow({ after }), node.follow()];
       for (const command of commands) await node.write(command);
+      const slow = asAdmin.follow();
+      await slow.next();
       for (const feed of feeds)
         for (const command of commands) expect((await feed.next()).value?.command === command).to.equal(true);
       expect((await asReader.watch(null).next()).value?.value).to.equal(commands.length);
       expect(await codeOf(asWriter.follow().next())).to.equal('PERMISSION_DENIED');
+
+      // The node has not read ahead for the slow consumer, so a compaction overtakes it.
+      await node.raft.host.group('main').compact();
+      const readOn = async (): Promise<void> => {
+        for (const command of commands.slice(1)) expect((await slow.next()).value?.command === command).to.equal(true);
+      };
+      expect(await codeOf(readOn())).to.equal('POSITION_GONE');
 
       await node.createGroup('other');
       await node.group('other').write('a');

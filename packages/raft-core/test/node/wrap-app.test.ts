@@ -18,7 +18,7 @@ class Counter {
 describe('a wrapped app', () => {
   it('has only the optional members of the app, bound to it', () => {
     const app = typedApp(new Counter(), jsonCodec());
-    expect(app).to.have.all.keys('codec', 'apply', 'query', 'install', 'validate', 'wantsSnapshot');
+    expect(app).to.have.all.keys('codec', 'apply', 'query', 'isRefusal', 'install', 'validate', 'wantsSnapshot');
     expect(app.wantsSnapshot?.()).to.equal(true);
   });
 
@@ -41,6 +41,6 @@ describe('a wrapped app', () => {
   it('does not compile without a rule for each member', () => {
     const { prepareHandover: _, ...rules } = TYPED_APP_RULES;
     // @ts-expect-error: prepareHandover has no rule.
-    wrapApp('a wrapper', typedApp(new Counter(), jsonCodec()), rules);
+    wrapApp('a wrapper', typedApp(new Counter(), jsonCodec()), { ...rules, isRefusal: 'own' });
   });
 });
