@@ -1,5 +1,19 @@
-import type { AppCodec, ChangedMembership, WriteResult } from '@lolraft/raft-core';
-import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/client/internal';
+import type {
+  AppCodec,
+  ChangedMembership,
+  Feed,
+  FeedItem,
+  FollowOptions,
+  WatchedResult,
+  WatchQueryOptions,
+  WriteResult,
+} from '@lolraft/raft-core';
+import {
+  CALLER_OPTIONS,
+  decodeCommands,
+  decodeResults,
+  warnOfUnknownOptions,
+} from '@lolraft/raft-core/client/internal';
 import type { CallerOptions } from './calls/calls.js';
 import type { RaftClient, ReadOptions } from './raft-client.js';
 
@@ -38,6 +52,16 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
   /** See `RaftClient.raiseAppVersion`. */
   raiseAppVersion(version: number, options?: CallerOptions): Promise<ChangedMembership> {
     return this.client.raiseAppVersion(version, options);
+  }
+
+  /** See `RaftClient.follow`. */
+  follow(options?: FollowOptions): Feed<FeedItem<C>> {
+    return decodeCommands(this.client.follow(options), this.#codec.command);
+  }
+
+  /** See `RaftClient.watch`. */
+  watch(query: Q, options?: WatchQueryOptions): Feed<WatchedResult<A>> {
+    return decodeResults(this.client.watch(this.#codec.query.encode(query), options), this.#codec.answer);
   }
 
   /**

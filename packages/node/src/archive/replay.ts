@@ -139,7 +139,16 @@ export async function replayBundle(
   if (state === undefined) throw new InvalidArgumentError('this app takes no snapshots');
   try {
     const configuration = withAppVersion(header.configuration, sessions.appVersion);
-    const newHeader = { ...header, configuration, index, term, time, results: undefined, checks: undefined };
+    const newHeader = {
+      ...header,
+      configuration,
+      index,
+      term,
+      time,
+      results: undefined,
+      checks: undefined,
+      outcomes: undefined,
+    };
     const bytes = encodeResource(newHeader, encodeSessions(sessions.freeze()), shown('saving', state.read()));
     await writeFile(file, bytes, { mode: 0o600 });
   } finally {

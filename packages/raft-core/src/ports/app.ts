@@ -235,6 +235,9 @@ export interface RaftApp {
   readonly servicesToMount?: readonly MountedService[];
 
   readonly comparison?: AppComparison;
+
+  /** @internal The entries are not the commands of users, or their inputs are private: no `follow`, and no `watch`. */
+  readonly hasPrivateLog?: true;
 }
 
 /** See `RaftApp.commandAfterRestore`. */

@@ -13,6 +13,7 @@ import {
   DataLossError,
   DeadlineExceededError,
   EntryTooLargeError,
+  ForeignPositionError,
   GroupExistsError,
   GroupNotFoundError,
   GroupRemovedError,
@@ -25,6 +26,7 @@ import {
   NotLeaderError,
   OverloadedError,
   PermissionDeniedError,
+  PositionGoneError,
   ProtocolError,
   QuorumAtRiskError,
   RaftError,
@@ -91,6 +93,8 @@ const CLASSES = {
   APP_ERROR: AppError,
   METHOD_NOT_FOUND: MethodNotFoundError,
   ALREADY_EXISTS: RaftError,
+  POSITION_GONE: PositionGoneError,
+  FOREIGN_POSITION: ForeignPositionError,
   INTERNAL: InternalError,
 } satisfies Record<ErrorCode, unknown>;
 

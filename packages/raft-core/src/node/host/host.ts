@@ -43,6 +43,7 @@ import { LogMemory } from '../disk/log-memory.js';
 import type { HandoverReason } from '../group/handover.js';
 import { failedChecks } from '../calls/host-problems.js';
 import { appVersionService } from '../app/app-version.js';
+import { feedService } from '../feed/feed-service.js';
 import { Mounts } from '../calls/mounts.js';
 import { neededRole } from '../calls/needed-role.js';
 import { Outbox } from './outbox.js';
@@ -323,9 +324,10 @@ export class RaftHost {
     };
     try {
       await this.#groups.load(stored);
-      const builtIn = [appVersionService((group, version) => this.group(group).raiseAppVersion(version))];
-      const mounted = typeof mounting === 'function' ? mounting(this) : mounting;
-      this.#mounts = new Mounts([...mounted, ...builtIn], this.#forwarder);
+      const appVersions = appVersionService((group, version) => this.group(group).raiseAppVersion(version));
+      const feeds = feedService((id) => this.#mounts.findGroup((group) => this.#driver(group), id));
+      const services = typeof mounting === 'function' ? mounting(this) : mounting;
+      this.#mounts = new Mounts([...services, appVersions, feeds], this.#forwarder);
       this.copyGuard.begin(this.#clock);
       await this.#transport.start(identity, this.#handlers());
       this.#isListening = true;
