@@ -29,10 +29,10 @@ export type {
   CronRun,
   EffectOptions,
   EffectRun,
-  Lead,
   RetryOptions,
   Run,
 } from './host/workers.js';
+export type { Lead } from '@lolraft/raft-core';
 export { PermanentError, RetryAfterError } from './handler-errors.js';
 export type { AppStatus, Failure } from './status.js';
 

@@ -13,6 +13,7 @@ export * from './client.js';
 // Runs and calls a `RaftApp`.
 export { RaftAppClient } from '@lolraft/raft-client';
 export type { GroupContext, RaftAppContext, RaftAppFactory } from './raft-app/factory.js';
+export type { GroupLead } from './raft-app/group-leads.js';
 export type { CreateGroupOptions, GroupChangeOptions } from './groups/options.js';
 export type { RaftAppNode, RaftAppStartOptions } from './raft-app/node.js';
 
@@ -21,6 +22,7 @@ export {
   RaftNode,
   jsonCodec,
   typedApp,
+  type AppHost,
   type CommandContext,
   type RaftApp,
   type ValidationInfo,

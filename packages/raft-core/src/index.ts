@@ -19,6 +19,7 @@ export {
 export { jsonCodec, bytesCodec, type AppCodec, type Codec } from './node/app/codec.js';
 export type * from './ports/app.js';
 export type { AppHost } from './ports/app-host.js';
+export type { Lead } from './node/app/leads.js';
 export type {
   AppliedPosition,
   AppliedState,

@@ -7,13 +7,17 @@ import { listBackups } from '@lolraft/node/internal';
 import { FsArchive } from '@lolraft/snapshot-fs';
 import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
-import { type DeclaredApp, defineApp, type NodeOptions, start } from 'lolraft';
+import { type DeclaredApp, defineApp, jsonCodec, type NodeOptions, start, typedApp } from 'lolraft';
 import { afterEach, beforeEach, describe, it } from 'mocha';
 
 const RAFTCTL = fileURLToPath(new URL('../../bin/raftctl.cjs', import.meta.resolve('@lolraft/raftctl')));
 const raftctl = (...args: string[]) => promisify(execFile)(process.execPath, [RAFTCTL, ...args]);
 
-const APPS: Record<string, DeclaredApp> = {
+const idle = () =>
+  typedApp({ apply: () => null, query: () => null, install() {}, snapshot: () => ({ read: () => [] }) }, jsonCodec());
+
+const APPS: Record<string, DeclaredApp | typeof idle> = {
+  'of four functions': idle,
   'in memory': defineApp({
     name: 'idle',
     state: () => ({ count: 0 }),
@@ -48,9 +52,11 @@ for (const [kind, app] of Object.entries(APPS))
     const expectRising = () => expect(tokens).to.deep.equal([...new Set(tokens)].sort((a, b) => a - b));
 
     async function startIn(folder: string, options: Partial<NodeOptions> = {}, id = 'n1') {
-      const all = { ...nodes.options(id), folder: nodes.path(folder), sqlite: 'better-sqlite3', app, ...options };
-      const node = nodes.adopt(await start(all));
-      node.lead(({ token }) => tokens.push(token));
+      const all = { ...nodes.options(id), folder: nodes.path(folder), sqlite: 'better-sqlite3', ...options };
+      const node = nodes.adopt(
+        await (typeof app === 'function' ? start({ ...all, cluster: 'idle', app }) : start({ ...all, app })),
+      );
+      node.lead(({ token }: { token: number }) => tokens.push(token));
       return node;
     }
 

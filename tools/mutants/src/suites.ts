@@ -164,7 +164,6 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/transport-grpc': [{ ...RELOAD, sources: /\/listener\.ts$/ }, ...GRPC],
   'packages/raft-metrics': [{ project: 'packages/raft-metrics', only: /^(service|sample-codec|bucket-counts)\b/ }],
   'packages/app': [
-    { project: 'packages/app', only: /^lead-tokens\b/, sources: /\/(lead-tokens|machine\/snapshot)/ },
     OPERATOR_SQL,
     { project: 'packages/lolraft', only: /^declared\/private-inputs\b/, sources: /\/working-state/ },
     { project: 'packages/sharding', only: /^declared\/group\b/, sources: /\/shard-replica/ },

@@ -3,7 +3,6 @@ import { encodeError } from '@lolraft/raft-core/internal';
 import { versionPending } from '../errors.js';
 import { beginEntry, type Commands, dateAfter, evaluate, responseWithoutResult } from '../machine/evaluate.js';
 import { keyClockAfter } from '../machine/key-clock.js';
-import { withTokenSkip } from '../machine/lead-tokens.js';
 import {
   decodeMessage,
   type Entry,
@@ -111,7 +110,6 @@ export class ChangeLog {
     storeTasks(machine.tasks, changes.tasks);
     // A spread of the previous copy takes a twentieth of a follower's time.
     machine.meta = Object.assign({}, meta, { now, sequence, base, hasBaseline, keyClock: keyClockAfter(meta, entry) });
-    if (entry.type === 'skipTokens') machine.meta = withTokenSkip(machine.meta, entry);
     const appError = error && new AppError(error[0], error[1], { data: error[2] });
     if (name !== undefined && changes.hasNotRun !== true)
       machine.onCommand?.(entry.type === 'fire' ? 'timer' : 'command', name, info, appError);

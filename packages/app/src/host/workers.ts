@@ -1,9 +1,10 @@
 import { AsyncResource } from 'node:async_hooks';
-import { InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
+import { InvalidArgumentError, type Lead, type OptionsInput } from '@lolraft/raft-core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
 import {
   captureRootContext,
   detached,
+  Leads,
   toMilliseconds,
   checkOptionNames,
   type OptionNames,
@@ -68,13 +69,6 @@ export interface CronOptions extends RetryOptions {
   readonly catchUp?: boolean | undefined;
   /** At least a second. A run that cannot start this soon after its date is skipped. Default: no limit. */
   readonly catchUpWindow?: number | undefined;
-}
-
-export interface Lead {
-  /** A fencing token: higher for each later leader, also after a restore or recovery. It has up to 53 bits. */
-  readonly token: number;
-  /** Fires when this node stops leading. Another node may already lead by then, so pass `token` to other systems. */
-  readonly signal: AbortSignal;
 }
 
 type EffectInput<A extends DeclaredApp, N extends keyof A['effects']> = A['effects'][N] extends StandardSchemaV1
@@ -142,8 +136,8 @@ function effectsWith(latest: Version, name: string): DeclaredApp['effects'] | un
 export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<A> {
   /** By the name of their queue. */
   readonly handlers = new Map<string, Handler>();
-  readonly leads: ((lead: Lead) => unknown)[] = [];
-  /** Called after each registration, and when `isRestoring` changes. */
+  readonly leads = new Leads();
+  /** Called after each new handler, and when `isRestoring` changes. */
   readonly listeners = new Set<() => void>();
   readonly calls: CallCounts;
   /** For a drill: no timer, effect, cron job or `lead` work runs on this node. Set it before the start. */
@@ -213,9 +207,7 @@ export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<
   }
 
   lead(work: (lead: Lead) => unknown): void {
-    checkFunction('the work of lead', work);
-    this.leads.push(work);
-    for (const listener of this.listeners) detached(listener);
+    this.leads.add(work);
   }
 
   #add(kind: 'effect' | 'cron', input: Omit<Handler, TimeOption> & Record<TimeOption, number | string>): void {

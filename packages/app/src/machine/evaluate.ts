@@ -9,7 +9,6 @@ import type { CommandInfo } from './context.js';
 import { firstOutcome, freeSpace, storeOutcome } from './idempotency.js';
 import { copyString } from '../state/copy-string.js';
 import { keyClockAfter } from './key-clock.js';
-import { withTokenSkip } from './lead-tokens.js';
 import { MEMORY_FULL } from './memory.js';
 import { type Entry, MAX_CLOCK_SKEW } from './messages.js';
 import type { CommandResult } from './runner.js';
@@ -103,9 +102,6 @@ export function evaluate(target: Target, commands: Commands, entry: Entry, input
       return undefined;
     case 'expireKeys':
       return freeSpace(target, undefined, { ...info, spareKeys: undefined });
-    case 'skipTokens':
-      target.meta = withTokenSkip(target.meta, entry);
-      return undefined;
     case 'init':
       return undefined;
     default:

@@ -1,5 +1,4 @@
 import { CorruptionError, type SnapshotSource } from '@lolraft/raft-core';
-import type { TokenSkip } from '@lolraft/raft-core/internal';
 import type { Manifest } from '../manifest.js';
 import type { MigrationRecord } from '../state/database.js';
 import { type EncodedFields, Fields } from '../state/fields.js';
@@ -55,8 +54,6 @@ export interface Meta {
   readonly sequence: number;
   /** If set, idempotency keys expire by it, store no unexpected failure, and accept a JSON copy of their input. */
   readonly keyClock?: KeyClock | undefined;
-  /** See `tokenOfTerm`. It is not compared, because an older build that restores a backup drops it on some nodes. */
-  readonly tokens?: TokenSkip | undefined;
 
   // Only a log of changes has the fields below.
 
@@ -134,7 +131,6 @@ export function writeSnapshot(
     now,
     sequence,
     keyClock,
-    tokens: meta.tokens,
     ...changesMeta(meta),
     hasBaseline: meta.hasBaseline,
     callsEndedAt: meta.callsEndedAt,

@@ -11,7 +11,13 @@ export { TimeSlicer } from './time-slicer.js';
 export { complete, WorkBudget, ended, type Stepwise } from './stepwise.js';
 
 // Lease expiry on the leader.
-export { LeaseKeeper, type Expiry, type KeeperDeps, type LeaseInfo } from './leases/lease-keeper.js';
+export {
+  LeaseKeeper,
+  type AttachedLeases,
+  type Expiry,
+  type KeeperDeps,
+  type LeaseInfo,
+} from './leases/lease-keeper.js';
 export type { StallDetectionOptions } from './leases/stall-aware-clock.js';
 export type { CheckpointDeps, LeaseCheckpoints } from './leases/checkpointer.js';
 export type { KeeperOptions } from './leases/keeper-options.js';

@@ -79,7 +79,10 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
    * all members. A restart without it resumes them. Default: false.
    */
   readonly drill?: boolean | undefined;
-  /** For a declared app: gets each unexpected error of its code, as an error tracker needs it. Default: none. */
+  /**
+   * For an error tracker: gets each unexpected error of a declared app's code, or of the work of a `RaftApp`'s leader.
+   * Default: none.
+   */
   readonly onError?: ErrorHookOptions['onError'];
   /** Required for an app in SQLite: the module of the binding, `'node:sqlite'` or `'better-sqlite3'`, or its path. */
   readonly sqlite?: string | undefined;

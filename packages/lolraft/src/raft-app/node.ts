@@ -8,6 +8,7 @@ import type { CheckedOptions, NodeOptions } from '../node/options.js';
 import type { NodeHealth } from '../node/start-host.js';
 import { type RunningNode, startNode } from '../node/start-node.js';
 import { type GroupContext, type Instance, openInstance, type RaftAppFactory } from './factory.js';
+import { type GroupLead, groupLeads } from './group-leads.js';
 
 export interface RaftAppStartOptions<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends NodeOptions {
   /** Makes a `RaftApp`, such as `() => typedApp(new Counter(), codec)`. */
@@ -23,13 +24,19 @@ export interface RaftAppStartOptions<C = Uint8Array, R = Uint8Array, Q = C, A = 
 export class RaftAppNode<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends RaftAppClient<C, R, Q, A> {
   /** The underlying Raft node, for its status, events and members. */
   readonly raft: RaftNode<C, R, Q, A>;
+  /**
+   * Calls `work` whenever this node becomes the leader of a group, and again after a pause if it throws. With the option
+   * `groups`, it runs once for each group that this node leads.
+   */
+  readonly lead: (work: (lead: GroupLead) => unknown) => void;
   readonly #node: RunningNode<C, R, Q, A>;
   readonly #groups: Groups | undefined;
 
   /** @internal Use `start`. */
-  constructor(node: RunningNode<C, R, Q, A>, groups: Groups | undefined) {
+  constructor(node: RunningNode<C, R, Q, A>, groups: Groups | undefined, lead: RaftAppNode['lead']) {
     super(node.client, node.codec);
     this.raft = node.raft;
+    this.lead = lead;
     this.#node = node;
     this.#groups = groups;
   }
@@ -128,6 +135,7 @@ export async function startRaftApp<C, R, Q, A>(
   const openGroupApp = (id: string, folder: string): Promise<Instance<C, R, Q, A>> =>
     openInstance(options.app, id, folder);
   let groups: Groups | undefined;
+  let lead!: RaftAppNode['lead'];
   let serving: Instance<C, R, Q, A> | undefined;
   const node = await startNode(async () => (serving = await openApp(folders.state)).app, options, {
     openApp,
@@ -146,6 +154,7 @@ export async function startRaftApp<C, R, Q, A>(
       ],
     }),
     services(host) {
+      lead = groupLeads(host, options);
       if (options.groups === undefined) return [];
       groups = openGroups(host, options, folders, openGroupApp);
       return [groups.service];
@@ -161,5 +170,5 @@ export async function startRaftApp<C, R, Q, A>(
     },
   });
   groups?.begin(node.client, node.network.members);
-  return new RaftAppNode(node, groups);
+  return new RaftAppNode(node, groups, lead);
 }

@@ -165,7 +165,7 @@ export class Cluster {
       if (trial.status === 'rejected') return void (failure = trial.reason as Error);
       reports = trial.value;
       for (const [queue, handler] of this.workers.handlers) workers.handlers.set(queue, handler);
-      workers.leads.push(...this.workers.leads);
+      for (const work of this.workers.leads.all) workers.lead(work);
       const old = this.nodes.create;
       this.nodes.create = create;
       failure = await this.#upgrade();

@@ -141,6 +141,13 @@ export const HOST_LINES = [
       err: error,
     }),
   ),
+  line(
+    'leadFailed',
+    'error',
+    'the work of the leader has failed, and is started again while this node leads',
+    ['group', 'work', 'err'],
+    ({ group, name, error }) => ({ group, work: name, err: error }),
+  ),
   line('groupChanged', 'info', 'group', ['group', 'change'], (event) => ({ ...event })),
   line(
     'groupMissing',

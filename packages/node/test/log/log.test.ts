@@ -151,6 +151,7 @@ describe('the log', () => {
       snapshotServed: { group, peer: n2, bytes: 1 },
       snapshotInstalled: { group, index: 1, size: 1, milliseconds: 1 },
       snapshotFailed: { group, what: 'take', error: new Error('x') },
+      leadFailed: { group, name: 'schedule', index: 1, error: new Error('x') },
       groupChanged: { group, change: 'started' },
       groupMissing: { group, peer: n2, state: 'removed' },
       stopped: { group, error: new RaftError('APP_FAILED', 'x') },

@@ -1,3 +1,4 @@
+import type { TokenSkip } from './after-restore.js';
 import { CorruptionError, InvalidArgumentError, UnknownEntryError } from './errors.js';
 import { checkGroupSettings, DEFAULT_GROUP_SETTINGS, type GroupSettings } from './group-settings.js';
 import { storeId, type NodeId, type StoreId } from './ids.js';
@@ -50,6 +51,8 @@ export interface Configuration {
   readonly removed?: readonly NodeId[];
   /** The removals of these ids, and of members that have returned. Older builds drop this field. */
   readonly removals?: readonly Removal[];
+  /** @internal The skip of the tokens of `lead`, after a restore or recovery. Older builds drop this field. */
+  readonly tokens?: TokenSkip;
   /** Governs entries, snapshots and wire; raised explicitly once every member supports the new one (rule 20). */
   readonly clusterVersion: number;
   /** Overrides of `DEFAULT_GROUP_SETTINGS`. */
@@ -162,6 +165,9 @@ export function validateConfiguration(configuration: Configuration): Configurati
     if (![time, generation].every((n) => Number.isSafeInteger(n) && n >= 0))
       fail(`the removal of ${id} has an invalid number`);
   }
+  const { tokens } = configuration;
+  if (tokens && ![tokens.skip, tokens.last].every((n) => Number.isSafeInteger(n) && n >= 0))
+    fail('the skip of its tokens has an invalid number');
   if (!Number.isSafeInteger(configuration.clusterVersion) || configuration.clusterVersion < 1)
     fail('clusterVersion is not a positive integer');
   checkGroupSettings(configuration.settings ?? {});
@@ -195,6 +201,10 @@ function plainRemoval({ id, time, generation, store, returned }: Removal): Remov
   };
 }
 
+function plainSkip({ skip, last }: TokenSkip): TokenSkip {
+  return { skip, last };
+}
+
 /** Converts to a JSON value with a fixed field order. */
 export function plainConfiguration(configuration: Configuration): object {
   return {
@@ -203,6 +213,7 @@ export function plainConfiguration(configuration: Configuration): object {
     outgoing: configuration.outgoing.map(plainMember),
     learners: configuration.learners.map(plainMember),
     ...(configuration.removed === undefined ? undefined : { removed: configuration.removed }),
+    ...(configuration.tokens && { tokens: plainSkip(configuration.tokens) }),
     ...(configuration.removals && { removals: configuration.removals.map(plainRemoval) }),
     ...(configuration.settings === undefined ? undefined : { settings: configuration.settings }),
   };
@@ -234,6 +245,7 @@ export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' 
       outgoing: list('outgoing'),
       learners: list('learners'),
       ...(removed === undefined ? undefined : { removed: removed as NodeId[] }),
+      ...(parsed['tokens'] !== undefined && { tokens: plainSkip(parsed['tokens'] as TokenSkip) }),
       ...(removals && { removals: removals.map(plainRemoval) }),
       ...(settings === undefined ? undefined : { settings }),
     };

@@ -94,6 +94,15 @@ export interface HostEvents {
   repaired: { readonly group: GroupId; readonly index: number; readonly message: string };
   /** `AppComparison.state` has failed, so only the results are compared. Not repeated before it has worked again. */
   digestFailed: { readonly group: GroupId; readonly index: number; readonly error: unknown };
+  /** Work of `lead` or of `AppHost.onLeadership` has failed. It is called again while this node leads. */
+  leadFailed: {
+    readonly group: GroupId;
+    /** The name of the function. */
+    readonly name: string;
+    /** The last entry that this node had applied. */
+    readonly index: number;
+    readonly error: unknown;
+  };
   /** Free disk space has fallen to the reserve (`true`), or is available again. */
   diskFull: { readonly full: boolean };
 

@@ -6,6 +6,7 @@ import type { MemberChange } from '../model/membership.js';
 import type { NodeStatus, Setting, SettingValue, SnapshotPart } from '../model/service.js';
 import type { MountedService, Mounting } from '../ports/mounted-service.js';
 import { type AppCodec, codecOf } from './app/codec.js';
+import type { Lead } from './app/leads.js';
 import type { Events, HostEvents } from './events.js';
 import type { ChangedMembership, ChangeOptions, TransferredLeadership, TuneOptions } from './group/administration.js';
 import type {
@@ -117,6 +118,11 @@ export class RaftNode<C, R, Q = C, A = R> {
   /** Waits until this node knows a leader, and resolves with its id. See `RaftGroup.waitForLeader`. */
   waitForLeader(options?: WaitOptions): Promise<NodeId> {
     return this.#group.waitForLeader(options);
+  }
+
+  /** Calls `work` whenever this node becomes the leader. See `RaftGroup.lead`. */
+  lead(work: (lead: Lead) => unknown): void {
+    this.#group.lead(work);
   }
 
   /** See `RaftGroup.write`. */

@@ -231,8 +231,6 @@ export interface RaftApp {
 /** See `RaftApp.commandAfterRestore`. */
 export interface RestoreCommand {
   readonly payload: Uint8Array;
-  /** @internal Appends no command. */
-  readonly isVersionOnly?: boolean;
   /** The group is raised to this version first. Members with builds that do not support it stop. */
   readonly clusterVersion: number;
 }

@@ -1,6 +1,8 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { RESTORE_TERM_GAP } from '../../src/consensus/election/first-entries.js';
+import { leadToken, RESTORE_TERM_GAP, withDueSkip, withSkipOf } from '../../src/model/lead-tokens.js';
+import { decodeConfiguration, encodeConfiguration } from '../../src/model/configuration.js';
+import { EARLIEST_DATE } from '../../src/model/trusted-date.js';
 import { BUILD_VERSIONS } from '../../src/model/versions.js';
 import { command, Net, type NetOptions, RELEASED_BUILD, voters } from '../support/net.js';
 
@@ -46,7 +48,7 @@ describe("the app's command after a restore", () => {
     for (const id of IDS) net.restart(id);
     expect(net.elect('c').log).to.equal('c-xcR--');
     restore(net);
-    expect(net.elect('b').log).to.equal('c-xcR--R-');
+    expect(net.elect('b').log).to.equal('c-xcR--cR-');
   });
 
   it('is appended by the next leader if only the configuration has survived', () => {
@@ -109,5 +111,37 @@ describe("the app's command after a restore", () => {
     restore(net);
     const leader = net.elect('b');
     expect([leader.log, leader.state.configuration.clusterVersion]).to.deep.equal(['c-x-', 10]);
+  });
+});
+
+describe('the skip of the tokens of lead', () => {
+  const RESTORED = 2 ** 32;
+  const DATE = EARLIEST_DATE + 86_400_000;
+  const base = { ...voters(...IDS), clusterVersion: 11 };
+  const skipped = withDueSkip(base, RESTORED, () => DATE);
+
+  it('is logged once by the first leader after a restore, for all members', () => {
+    const net = used({ configuration: base });
+    restore(net);
+    const { term } = net.elect('b').state;
+    net.advance(200);
+    for (const id of IDS) net.crash(id);
+    for (const id of IDS) net.restart(id);
+    const { log, state } = net.elect('c');
+    expect(log).to.equal('c-xc--');
+    expect(leadToken(state.configuration, state.term)).to.equal(EARLIEST_DATE * 1_000 + state.term - term);
+  });
+
+  it('is absent without a restore, and below cluster version 11', () => {
+    expect(withDueSkip(base, 7, () => DATE)).to.equal(base);
+    const older = { ...skipped, clusterVersion: 10 };
+    expect(withDueSkip(older, 2 * RESTORED, () => DATE)).to.equal(older);
+    expect([leadToken(base, 7), leadToken(older, 2 * RESTORED)]).to.deep.equal([7, 2 * RESTORED]);
+  });
+
+  it('is stored, and rises by the gap of the terms if the clock is behind', () => {
+    const restored = withSkipOf(base, decodeConfiguration(encodeConfiguration(skipped)));
+    const next = withDueSkip(restored, 2 * RESTORED, () => DATE - 1);
+    expect(leadToken(next, 2 * RESTORED)).to.equal(DATE * 1_000 + RESTORED);
   });
 });

@@ -55,8 +55,7 @@ export async function outlineOf(saved: AsyncIterable<SavedShard>, header: Positi
 /** Whether the app can follow rule 8. The temporary apps of one with files would share them. */
 export function canStage(app: JoinableApp): boolean {
   if (app.durableState !== undefined) return false;
-  if (app.afterRestore !== undefined) return true;
-  return app.commandAfterRestore === undefined || app.commandAfterRestore().isVersionOnly === true;
+  return app.afterRestore !== undefined || app.commandAfterRestore === undefined;
 }
 
 /** The order in which the shards leave the backup. */

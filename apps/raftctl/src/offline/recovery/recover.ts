@@ -233,6 +233,7 @@ function recoveredConfiguration(
     learners,
     ...(all.length === 0 ? undefined : { removed: all }),
     ...(former.removals && { removals: former.removals }),
+    ...(former.tokens && { tokens: former.tokens }),
     clusterVersion: former.clusterVersion,
     ...(former.settings === undefined ? undefined : { settings: former.settings }),
   });

@@ -1,7 +1,8 @@
-import { type Clock, RaftError, type Timer } from '@lolraft/raft-core';
-import { DeadlineHeap, withDefaults, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { type AppHost, type Clock, InvalidArgumentError, RaftError, type Timer } from '@lolraft/raft-core';
+import { DeadlineHeap, hasMethods, withDefaults, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { StallAwareClock } from './stall-aware-clock.js';
 import { Checkpointer, type CheckpointDeps } from './checkpointer.js';
+import { HostLeadership } from './host-leadership.js';
 import { DEFAULT_KEEPER_OPTIONS, type KeeperOptions } from './keeper-options.js';
 
 /** A lease in the replicated state: a session, or anything else that lives only while its owner renews it. */
@@ -39,6 +40,12 @@ export interface KeeperDeps<Id> {
   readonly checkpoints?: CheckpointDeps<Id>;
 }
 
+/** What `LeaseKeeper.attach` needs of an app. */
+export interface AttachedLeases<Id> extends Pick<KeeperDeps<Id>, 'terms' | 'ids'> {
+  /** Writes the expiry with `AppHost.write`, and returns that promise. */
+  expire(expiry: Expiry<Id>): Promise<unknown>;
+}
+
 interface TrackedLease<Id> {
   readonly id: Id;
   /** The lease's last known epoch. */
@@ -63,6 +70,8 @@ class LeaderTerm<Id> {
   /** Calls of `replaced` that have not reached every lease yet. */
   resets = 0;
   timer: Timer | undefined;
+  /** The rest of the running search for new leases. */
+  search: Iterator<Id> | undefined;
   readonly onTick: (() => void)[] = [];
 
   constructor(term: number, time: StallAwareClock) {
@@ -104,11 +113,39 @@ export class LeaseKeeper<Id> {
   readonly #options: KeeperOptions;
   #leaderTerm: LeaderTerm<Id> | undefined;
   #isClosed = false;
+  /** Whether the keeper finds new leases without a call of `begun`. */
+  #searches = false;
 
   constructor(deps: KeeperDeps<Id>, options: Partial<KeeperOptions> = {}) {
     this.#deps = deps;
     warnOfUnknownOptions('LeaseKeeper', options, DEFAULT_KEEPER_OPTIONS);
     this.#options = withDefaults(DEFAULT_KEEPER_OPTIONS, options);
+  }
+
+  /**
+   * Keeps the leases of an app whenever its node leads, until the group stops. Call it in `attachToHost`. This keeper
+   * finds new and removed leases by itself, so the app calls only `keepAlive`.
+   * @throws {InvalidArgumentError}
+   */
+  static attach<Id>(host: AppHost, leases: AttachedLeases<Id>, options?: Partial<KeeperOptions>): LeaseKeeper<Id> {
+    const leadership = new HostLeadership(host);
+    if (!hasMethods(leases, 'terms', 'ids', 'expire'))
+      throw new InvalidArgumentError('LeaseKeeper.attach needs the functions terms, ids and expire');
+    warnOfUnknownOptions('LeaseKeeper.attach', leases, { terms: true, ids: true, expire: true });
+    const { term, confirm, notLeader } = leadership;
+    const deps: KeeperDeps<Id> = {
+      clock: host.clock,
+      term,
+      confirm,
+      notLeader,
+      terms: (id) => leases.terms(id),
+      ids: () => leases.ids(),
+      expire: async (expiry) => void (await leases.expire(expiry)),
+    };
+    const keeper = new LeaseKeeper(deps, options);
+    keeper.#searches = true;
+    leadership.follow(() => keeper.stateChanged());
+    return keeper;
   }
 
   /** The number of tracked leases, including those with an expiry in flight. */
@@ -332,10 +369,25 @@ export class LeaseKeeper<Id> {
       // Handle requests that have already arrived first.
       this.#deps.clock.defer(() => {
         if (this.#leaderTerm !== leaderTerm) return;
+        if (this.#searches) this.#searchSlice(leaderTerm);
         this.#expireDue(leaderTerm);
         leaderTerm.checkpointer?.tick();
       });
     });
+  }
+
+  /** A lease is found after its command was sent, so its TTL starts late, and never early. */
+  #searchSlice(leaderTerm: LeaderTerm<Id>): void {
+    const ids = (leaderTerm.search ??= this.#deps.ids()[Symbol.iterator]());
+    for (let left = this.#options.slice; left > 0; left--) {
+      const next = ids.next();
+      if (next.done === true) {
+        leaderTerm.search = undefined;
+        return;
+      }
+      const known = leaderTerm.leases.get(next.value);
+      if (known?.epoch !== this.#deps.terms(next.value)?.epoch) this.#renew(leaderTerm, next.value);
+    }
   }
 
   #expireDue(leaderTerm: LeaderTerm<Id>): void {

@@ -1,31 +1,26 @@
 import { EntryKind, type Proposal } from '../../model/entry.js';
+import { RESTORE_TERM_GAP, withDueSkip } from '../../model/lead-tokens.js';
 import { configurationEntry } from '../replication/append.js';
 import { hasEntries, recordToAppend } from '../identity/bootstrap.js';
 import { initialVersion, raised } from '../membership/raise.js';
 import type { ConsensusState } from '../state.js';
 
-/**
- * A restored or recovered group begins this many terms above its last entry. Terms serve as fencing tokens, and lost
- * nodes may have reached higher ones. At one election per second the gap lasts half a year.
- */
-export const RESTORE_TERM_GAP = 1 << 24;
-
 const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
 
 /**
  * The entries that a new leader appends first. The bootstrap record leads, so that a node with any entry has it (rule
- * 21). The same entry raises the cluster version. The app's post-restore command follows directly, so no log has a
- * client command without it.
+ * 21). The same entry raises the cluster version, and has a due skip of the tokens. The app's post-restore command
+ * follows directly, so no log has a client command without it.
  */
 export function firstEntries(s: ConsensusState): Proposal[] {
   const record = recordToAppend(s);
   const first = isAfterRestore(s) ? s.identity.commandAfterRestore?.(s.term) : undefined;
   const isFirst = record !== undefined && !hasEntries(s);
   const base = record ?? s.configuration;
-  const configuration = raised(base, s.build, Math.max(isFirst ? initialVersion(s) : 0, first?.clusterVersion ?? 0));
+  const versioned = raised(base, s.build, Math.max(isFirst ? initialVersion(s) : 0, first?.clusterVersion ?? 0));
+  const configuration = withDueSkip(versioned, s.term, () => s.identity.date?.(s.identity.node) ?? 0);
   const entries = configuration === base && record === undefined ? [] : [configurationEntry(configuration)];
-  if (first !== undefined && first.isVersionOnly !== true)
-    entries.push({ ...NOOP, kind: EntryKind.Command, payload: first.payload });
+  if (first !== undefined) entries.push({ ...NOOP, kind: EntryKind.Command, payload: first.payload });
   return [...entries, NOOP];
 }
 

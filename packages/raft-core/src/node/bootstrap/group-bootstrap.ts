@@ -1,6 +1,6 @@
-import { RESTORE_TERM_GAP } from '../../consensus/election/first-entries.js';
 import { BLANK_CONFIGURATION, type Configuration } from '../../model/configuration.js';
 import { InvalidArgumentError } from '../../model/errors.js';
+import { RESTORE_TERM_GAP, withSkipOf } from '../../model/lead-tokens.js';
 import { checkReplicaNumber } from '../../model/replica-ids.js';
 import { bindsAnother } from '../../model/seat.js';
 import type { Clock } from '../../ports/clock.js';
@@ -28,21 +28,22 @@ export interface NewGroup {
 export async function prepareNewGroup(
   owner: SnapshotOwner,
   initial: Configuration,
-  { app, restore }: GroupOptions,
+  { restore }: GroupOptions,
   { clock, snapshots }: { readonly clock: Clock; readonly snapshots: SnapshotStore | undefined },
   isFixed = false,
 ): Promise<NewGroup> {
   const { group, node, store } = owner;
   // Start blank if the bootstrap record names a data directory that this node has lost.
   const configuration = bindsAnother(initial, node, store) ? BLANK_CONFIGURATION : initial;
-  const restored = (header: ResourceHeader): Configuration => (isFixed ? withRevocations(initial, header) : initial);
+  const restored = (header: ResourceHeader): Configuration =>
+    withSkipOf(isFixed ? withRevocations(initial, header) : initial, header.configuration);
   const snapshot =
     restore === undefined || snapshots === undefined || configuration === BLANK_CONFIGURATION
       ? initialSnapshotRecord(configuration)
       : await importSnapshot(snapshots, clock, owner, restored, restore);
   const { index, term } = snapshot;
   // The first leader detects the restore by this gap in the terms.
-  const gap = snapshot.tag !== undefined && app.commandAfterRestore !== undefined ? RESTORE_TERM_GAP : 0;
+  const gap = snapshot.tag === undefined ? 0 : RESTORE_TERM_GAP;
   const hardState = { term: term + gap, votedFor: undefined };
   return {
     write: { group, hardState, snapshot },

@@ -19,6 +19,7 @@ import {
 } from '../../model/service.js';
 import type { CallContext } from '../../ports/transport.js';
 import type { SessionTable } from '../../sessions/session-table.js';
+import type { Lead } from '../app/leads.js';
 import { retryDuringChanges } from '../calls/retry-during-changes.js';
 import { addReplicaAsLeader } from './add-replica.js';
 import type {
@@ -107,6 +108,15 @@ export class RaftGroup {
     const ended = this.#driver.failure ?? errorBeforeStart(options);
     if (ended !== undefined) throw notApplied(ended);
     return this.consensusState.leader ?? (await this.#driver.leaderWaiters.add(options));
+  }
+
+  /**
+   * Calls `work` whenever this replica becomes the leader, once it has applied all earlier terms. If `work` throws, the
+   * host emits `leadFailed`, and calls it again after a pause. A stop fires the signal, and does not wait for the work.
+   * @throws {InvalidArgumentError}
+   */
+  lead(work: (lead: Lead) => unknown): void {
+    this.#driver.lead(work);
   }
 
   /**

@@ -2,7 +2,6 @@ import { mutantsOf, type Mutant } from '../../mutant.js';
 
 const core = mutantsOf('packages/raft-core/src/consensus');
 const model = mutantsOf('packages/raft-core/src/model');
-const app = mutantsOf('packages/app/src');
 const lock = mutantsOf('apps/lock/src/machine');
 
 const TOKENS = 'tokens rise after a restore or recovery';
@@ -84,7 +83,8 @@ export const RECOVERY: readonly Mutant[] = [
   model('tokens-fall-below-their-position', TOKENS, 'after-restore', 'Math.max(time - position, 0)', 'time - position'),
   model('tokens-follow-a-clock-that-is-behind', TOKENS, 'after-restore', 'time > before.last', 'time > 0'),
   model('tokens-trust-any-date', TOKENS, 'after-restore', 'trustedDate(now) *', 'Math.max(trustedDate(now), now) *'),
-  app('a-snapshot-forgets-the-skip-of-lead', TOKENS, 'machine/snapshot', 'tokens: meta.tokens', 'tokens: undefined'),
+  model('a-restore-forgets-the-skip-of-lead', TOKENS, 'lead-tokens', '{ ...configuration, tokens };', 'configuration;'),
+  model('lead-skips-beside-older-builds', TOKENS, 'lead-tokens', 'TOKEN_SKIP_SINCE = 11', 'TOKEN_SKIP_SINCE = 10'),
   lock('a-restore-forgets-the-last-lock-token', TOKENS, 'snapshot/restored-state', '= backedUp.tokens', '= undefined'),
   lock(
     'a-snapshot-forgets-the-skip-of-lock-tokens',
