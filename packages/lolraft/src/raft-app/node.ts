@@ -25,8 +25,8 @@ export class RaftAppNode<C = Uint8Array, R = Uint8Array, Q = C, A = R> extends R
   /** The underlying Raft node, for its status, events and members. */
   readonly raft: RaftNode<C, R, Q, A>;
   /**
-   * Calls `work` whenever this node becomes the leader of a group, and again after a pause if it throws. With the option
-   * `groups`, it runs once for each group that this node leads.
+   * Calls `work` whenever this node becomes the leader of a group, and again after a pause if it throws. With the
+   * option `groups`, it runs once for each group that this node leads.
    */
   readonly lead: (work: (lead: GroupLead) => unknown) => void;
   readonly #node: RunningNode<C, R, Q, A>;
