@@ -366,10 +366,10 @@ export class LeaseKeeper<Id> {
       this.#scheduleTick(leaderTerm);
       for (const callback of leaderTerm.onTick.splice(0)) callback();
       if (!mayAct || !leaderTerm.hasBegun) return;
+      if (this.#searches) this.#searchSlice(leaderTerm);
       // Handle requests that have already arrived first.
       this.#deps.clock.defer(() => {
         if (this.#leaderTerm !== leaderTerm) return;
-        if (this.#searches) this.#searchSlice(leaderTerm);
         this.#expireDue(leaderTerm);
         leaderTerm.checkpointer?.tick();
       });
