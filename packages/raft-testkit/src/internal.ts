@@ -1,5 +1,6 @@
 // Only for the simulation of whole nodes, and lol's own tests. These exports are not stable.
 export { fitTogether, type LockCall, lockCallProblems, type Share } from './history/lock-calls.js';
+export { groupNameOf } from './sim/group-names.js';
 export { eventLoop } from './sim/kernel/event-loop.js';
 export { SimProcess } from './sim/kernel/process.js';
 export { clockOf } from './sim/kernel/sim-clock.js';

@@ -25,7 +25,7 @@ const NOTHING_TO_RUN = new Set(['text', 'mermaid']);
 /** Blocks that a specific test checks, with their page and count. Any additional block would go unchecked. */
 const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: number]>> = {
   // testkit-readme.system.ts runs them.
-  js: ['docs/reference/testkit.md', 2],
+  js: ['docs/reference/testkit.md', 3],
   'js testkit': ['packages/raft-testkit/README.md', 1],
   // apps/kvs/test/cli/client-readme.system.ts and apps/lock/test/client/readme.system.ts run them.
   'js kvs': ['packages/kvs-client/README.md', 1],

@@ -33,6 +33,19 @@ export const MyClientTransport = function () {
   return network.client();
 };
 `;
+const COUNTER = `
+import { text } from 'node:stream/consumers';
+import { jsonCodec, typedApp } from '@lolraft/raft-core';
+export function counterApp() {
+  let count = 0;
+  return typedApp({
+    apply: ({ add }) => (count += add),
+    query: () => count,
+    snapshot: (bytes = Buffer.from(String(count))) => ({ read: () => [bytes] }),
+    install: async (snapshot) => void (count = snapshot ? Number(await text(snapshot.read())) : 0),
+  }, jsonCodec());
+}
+`;
 
 /** Skips the slowest cases. This test is about the pages' programs: the adapters' packages run the full suites. */
 const QUICK = '/^(?!.*(MiB|large|thousand|steps|step,|however often|same moment|backlog|mesh))/';
@@ -71,6 +84,16 @@ describe('the examples of the test kit', () => {
       expect(Number(/^# pass (\d+)$/m.exec(output)?.[1])).to.be.greaterThan(20);
     }).timeout(300_000);
   }
+
+  it('simulate.mjs passes with a correct app, and names a seed if the app loses its state', () => {
+    const files = { 'simulate.mjs': block('js', '// simulate.mjs'), 'counter.mjs': COUNTER };
+    run('simulate.mjs', [], files);
+    const broken = { ...files, 'counter.mjs': COUNTER.replace('count = snapshot ?', 'count = false ?') };
+    expect(() => run('simulate.mjs', [], broken))
+      .to.throw()
+      .with.nested.property('actual.stderr')
+      .that.matches(/call runSeed\(\d+, options\) again/);
+  }).timeout(300_000);
 
   it('history.mjs draws what the page shows', () => {
     expect(run('history.mjs', [], { 'history.mjs': block('js', '// history.mjs') })).to.equal(block('text', 'bob'));

@@ -27,6 +27,7 @@ import { RestChecker } from './checks/rest-checker.js';
 import { RepairChecker } from './checks/repair-checker.js';
 import { checkOldCopyIgnored, checkSent } from './checks/wire-checks.js';
 import type { SimCommand } from './workload/command.js';
+import { groupNameOf } from './group-names.js';
 import { Kernel, type Violation } from './kernel/kernel.js';
 import { QUIET_NETWORK, type NetworkSettings } from './network/network-settings.js';
 import type { ProcessSettings } from './kernel/process.js';
@@ -56,6 +57,7 @@ export interface ClusterSettings {
   readonly nodes?: number;
   /** Nodes that wait to be added. With three initial members, the first is `n4`. */
   readonly spares?: number;
+  /** The number of groups. They are called `main`, `g2`, `g3` and so on. */
   readonly groups?: number;
   readonly consensus?: Partial<ConsensusOptions>;
   /** The bootstrap settings of the groups. */
@@ -197,7 +199,7 @@ export class BaseSimCluster {
   /** @internal Begins to check one more group, before any host creates it. Returns its index. */
   addLedger(): number {
     const i = this.#ledgers.length;
-    const ledger = new Ledger(`g${i + 1}`, this.kernel);
+    const ledger = new Ledger(groupNameOf(i), this.kernel);
     this.#ledgers.push(ledger);
     this.#byGroup.set(ledger.group, { ledger, i });
     return i;

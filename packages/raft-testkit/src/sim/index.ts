@@ -1,4 +1,6 @@
-export { runScenario, runSeed, type RunOptions, type SeedResult } from './run-seed.js';
+export { runScenario, runSeed, type RunOptions, type SeedOptions, type SeedResult } from './run-seed.js';
+export type { AppUnderTest } from './app/app-run.js';
+export type { ClientWorld } from './app/app-clients.js';
 export { decodeReplay, encodeReplay, type Replay } from './scenarios/scenario-json.js';
 export { shrink, type ShrinkOptions, type Shrunk } from './shrink.js';
 export { drawScenario } from './scenarios/draw-scenario.js';

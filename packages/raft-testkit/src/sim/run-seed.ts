@@ -1,9 +1,12 @@
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { Administrator } from './actors/administrator.js';
+import { AppRun, type AppUnderTest } from './app/app-run.js';
+import { SimulationError } from './base-sim-cluster.js';
 import { checkHistories } from './checks/check-histories.js';
 import { checkReserve } from './checks/reserve-checks.js';
 import { DiskFiller } from './actors/disk-filler.js';
 import { DiskLosses } from './actors/disk-losses.js';
+import { drawAppScenario } from './scenarios/app-scenario.js';
 import { drawScenario } from './scenarios/draw-scenario.js';
 import { Duplicates } from './actors/duplicates.js';
 import { DurableRun } from './durable/durable-run.js';
@@ -46,21 +49,42 @@ export interface RunOptions {
   readonly onCluster?: (cluster: SimCluster) => void;
 }
 
+/** With `app` and `clients`, a run has your state machine and your load in place of the simulator's own. */
+export type SeedOptions = RunOptions & (AppUnderTest | { readonly app?: undefined; readonly clients?: undefined });
+
+const RUN_OPTIONS = { onLine: true, nodes: true, onCluster: true } as const;
+
 /**
  * One run: a cluster, load and faults, all drawn from the seed; then all faults end, and the cluster must recover; then
  * the clients' histories are checked. The same seed gives the same run.
+ * @throws {SimulationError} if a run with `app` fails, so that no test can overlook it. Other runs return their
+ *   `violation`.
  */
-export function runSeed(seed: number, options: RunOptions = {}): Promise<SeedResult> {
-  return runScenario({ seed, scenario: drawScenario(new SimRandom(seed), options.nodes) }, options);
+export async function runSeed(seed: number, options: SeedOptions = {}): Promise<SeedResult> {
+  warnOfUnknownOptions('runSeed', options, { ...RUN_OPTIONS, app: true, clients: true });
+  const random = new SimRandom(seed);
+  if (options.app === undefined && options.clients === undefined)
+    return run({ seed, scenario: drawScenario(random, options.nodes) }, options);
+  const appRun = new AppRun(options);
+  const scenario = drawAppScenario(random, appRun.makesSnapshots, options.nodes);
+  const result = await run({ seed, scenario }, options, appRun);
+  if (result.violation === undefined) return result;
+  const advice = `To repeat this run, call runSeed(${seed}, options) again. Add onLine: console.log to see its events.`;
+  throw new SimulationError({ ...result.violation, what: `${result.violation.what}\n${advice}` });
 }
 
 /** Runs a fixed scenario. The seed decides everything else. */
-export async function runScenario({ seed, scenario }: Replay, options: RunOptions = {}): Promise<SeedResult> {
-  warnOfUnknownOptions('runScenario', options, { onLine: true, nodes: true, onCluster: true });
+export function runScenario(replay: Replay, options: RunOptions = {}): Promise<SeedResult> {
+  warnOfUnknownOptions('runScenario', options, RUN_OPTIONS);
+  return run(replay, options);
+}
+
+async function run({ seed, scenario }: Replay, options: RunOptions, appRun?: AppRun): Promise<SeedResult> {
   const { onLine, onCluster } = options;
   const cluster = new SimCluster({
     seed: seed + 0x5eed,
     ...scenario,
+    ...appRun?.settings,
     spares: (scenario.membership?.spares ?? 0) + (scenario.growth?.voters ?? 0) + (scenario.growth?.learners ?? 0),
     ...(onLine === undefined ? undefined : { onLine }),
   });
@@ -78,14 +102,17 @@ export async function runScenario({ seed, scenario }: Replay, options: RunOption
   const growth = new Growth(cluster, scenario);
   const duplicates = Duplicates.of(cluster, scenario);
   const newGroups = NewGroups.of(cluster, scenario);
+  appRun?.start(cluster, scenario);
   await cluster.kernel.run(() => false, scenario.duration);
   for (const actor of [workload, administrator, losses, upgrader, growth, duplicates, durable, filler]) actor?.stop();
   let undecided = 0;
   if (cluster.kernel.violation === undefined) {
     nemesis.stop();
+    await appRun?.finishClients(cluster);
     await checkLiveness(cluster, () => losses?.settled ?? true);
   }
   if (cluster.kernel.violation === undefined) await durable?.checkAtEnd();
+  if (cluster.kernel.violation === undefined) await appRun?.compareReplicas(cluster);
   await checkRecovered(cluster, scenario, newGroups);
   upgrader?.check();
   if (cluster.kernel.violation === undefined) cluster.calls.checkPromises(cluster.ledgers);

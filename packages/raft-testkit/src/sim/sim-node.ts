@@ -20,6 +20,7 @@ import {
   type BuildVersions,
 } from '@lolraft/raft-core';
 import { numberOfReplica, BUILD_VERSIONS } from '@lolraft/raft-core/internal';
+import { describeThrown } from './app/describe-thrown.js';
 import { GroupChecker, type ImageOf } from './checks/group-checker.js';
 import type { Ledger } from './checks/ledger.js';
 import { OutvotedChecker } from './checks/repair-checker.js';
@@ -249,7 +250,10 @@ export class SimNode {
         if (!process.alive) return;
         // The process exits with the error. A full disk may be reported only after space has been freed.
         const excused = isTooOld(error, build) || error instanceof StorageFullError || transport.isAddressInUse;
-        if (!excused) this.#recordFailure(incarnation, `does not start: ${String(error)}`);
+        // The start rejects with the very error that the first `install` throws.
+        if (!excused && settings.app !== undefined && !(error instanceof RaftError))
+          kernel.violate('app failed', `${id}: ${describeThrown(error)}`);
+        else if (!excused) this.#recordFailure(incarnation, `does not start: ${String(error)}`);
         incarnation.process.kill();
         this.disk.powerLoss();
         this.snapshots.powerLoss();
@@ -545,8 +549,9 @@ export class SimNode {
     const app = this.app(group);
     if (app === undefined) return;
     app.corrupt();
-    this.#deps.ledgers[group]?.corrupted.add(this.id);
-    this.#trace(TraceEvent.Fault, `has a corrupt state in g${group + 1}`);
+    const ledger = this.#deps.ledgers[group] as Ledger;
+    ledger.corrupted.add(this.id);
+    this.#trace(TraceEvent.Fault, `has a corrupt state in ${ledger.group}`);
   }
 
   /** Whether a replica knows that it differs from the majority, and waits for a snapshot. */

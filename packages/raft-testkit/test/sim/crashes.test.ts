@@ -61,7 +61,7 @@ describe('a crashed process', () => {
       expect(observed()).to.deep.equal(before);
       app.durableState.checkpointRecorded?.(command.index);
       await app.install(undefined);
-      host.events.emit('snapshotTaken', { group: groupId('g1'), index: command.index, size: 0, milliseconds: 0 });
+      host.events.emit('snapshotTaken', { group: groupId('main'), index: command.index, size: 0, milliseconds: 0 });
       expect(observed()).to.deep.equal(before);
     });
 });

@@ -3,8 +3,8 @@
  * and with the simulator's random draws. After an intended change, `lol-sim --seed N --trace` prints the new hash.
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
-  [1, '2c99825ee0a5767b'],
+  [1, '2ae330e7d4ce48bc'],
   [5, '4f6c5ec8d10482f0'],
-  [3, 'ce536c393c3fffad'],
-  [11, 'fbbe5cb71797cfa8'],
+  [3, 'a6ccb374937746e2'],
+  [11, '99b9a349336f7bc9'],
 ]);

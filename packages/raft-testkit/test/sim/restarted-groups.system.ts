@@ -12,7 +12,7 @@ describe('groups that are stopped and started again while their host runs', () =
       let restarts = 0;
       const result = await runScenario(
         { seed, scenario: { ...drawn, faults, faultEvery: every } },
-        { onLine: (line) => void (restarts += / runs g\d+ again/.test(line) ? 1 : 0) },
+        { onLine: (line) => void (restarts += / runs \w+ again/.test(line) ? 1 : 0) },
       );
       expect(result.violation).to.equal(undefined);
       expect(restarts).to.be.above(2);

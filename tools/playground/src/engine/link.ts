@@ -75,7 +75,8 @@ function parseFields(fields: ReadonlyMap<string, string>): Link {
   const replay = (source: ReplaySource): Link => {
     const [trace, group] = [fields.get('trace'), fields.get('group')];
     if (trace !== undefined && !/^[0-9a-f]{16}$/.test(trace)) throw badLink('trace must have 16 hexadecimal digits');
-    if (group !== undefined && !/^g[1-9]\d{0,2}$/.test(group)) throw badLink('group must be a name such as g1');
+    if (group !== undefined && !/^(main|g[1-9]\d{0,2})$/.test(group))
+      throw badLink('group must be a name such as main or g2');
     return { mode: 'replay', source, trace, group };
   };
   if (fields.has('scene')) {

@@ -14,7 +14,7 @@ describe('a run of lol-sim in the playground', function () {
   it('shows each group of a run that passes, and refuses actions', async () => {
     const engine = createEngine();
     const first = await engine.openFile(`\uFEFF${fileOf({ groups: 2 }).replaceAll('\n', '\r\n')}`);
-    expect(first.replay).to.deep.include({ fails: false, groups: ['g1', 'g2'], group: 'g1' });
+    expect(first.replay).to.deep.include({ fails: false, groups: ['main', 'g2'], group: 'main' });
     expect(first.nodes[0]?.log).to.have.length(64);
     const second = await engine.showGroup('g2');
     expect(second.nodes).not.to.deep.equal(first.nodes);

@@ -96,7 +96,8 @@ export class Administrator {
     if (changes.length === 0) return;
     const expected = this.#random.chance(0.3) ? index - (this.#random.chance(0.2) ? 1 : 0) : undefined;
     const description = changes.map((change) => `${change.type} ${change.id}`).join(', ');
-    this.#cluster.kernel.trace.tell(this.#cluster.now, node.id, `-- g${group + 1} is to ${description}`);
+    const name = this.#cluster.ledger(group).group;
+    this.#cluster.kernel.trace.tell(this.#cluster.now, node.id, `-- ${name} is to ${description}`);
     this.#cluster.change(node, group, changes, { expected, timeout }, (end: CallEnd) => {
       if (end.type === 'ok') this.#cluster.membershipChanges++;
     });

@@ -1,5 +1,5 @@
 import { MemorySnapshotBucket } from '@lolraft/memory-kit';
-import { type MemberChange, RaftError, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, type MemberChange, RaftError, type RaftGroup, type RaftHost } from '@lolraft/raft-core';
 import { eraOf, findMember, isJoint } from '@lolraft/raft-core/internal';
 import type { SimRandom } from '../kernel/random.js';
 import { outsideDisk } from '../outside-host.js';
@@ -97,7 +97,7 @@ export class ForcedRecoveryCheck {
       const fenced: Awaited<ReturnType<RaftHost['fenceGroup']>>[] = [];
       const crashChance = attempts < 4 ? 0.3 : 0;
       for (const each of seen.filter((other) => other !== chosen)) {
-        const fence: Step = async (host) => fenced.push(await host.fenceGroup('g1', { ...each, term }));
+        const fence: Step = async (host) => fenced.push(await host.fenceGroup(DEFAULT_GROUP, { ...each, term }));
         if (!(await this.#step(each.replica, term, crashChance, fence))) return false;
       }
       const recovery = {
@@ -108,7 +108,7 @@ export class ForcedRecoveryCheck {
         removed: [],
         commands: [],
       };
-      return this.#step(chosen.replica, term, crashChance, (host) => host.recoverGroup('g1', recovery));
+      return this.#step(chosen.replica, term, crashChance, (host) => host.recoverGroup(DEFAULT_GROUP, recovery));
     });
   }
 

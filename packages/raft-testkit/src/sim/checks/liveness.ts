@@ -18,11 +18,8 @@ const STATE_CHECK_WRITES = 4;
 const RETRY_MS = 20;
 const PROBE_KEY = 200;
 
-/**
- * Checks liveness after the faults have ended. Within a bound, each group has one leader and serves a new write and a
- * linearizable read, all members have the same log and state, and all calls settle.
- */
-export async function checkLiveness(cluster: SimCluster, isComplete: () => boolean = () => true): Promise<void> {
+/** Makes the network, the disks and the snapshot stores quick. */
+export function endDelays(cluster: SimCluster): void {
   cluster.network.settings = { ...QUIET_NETWORK, delayMax: 1, dialMax: 10 };
   for (const { disk, snapshots } of cluster.nodes) {
     disk.settings = QUICK_DISK;
@@ -32,15 +29,23 @@ export async function checkLiveness(cluster: SimCluster, isComplete: () => boole
       stepMax: Math.min(snapshots.settings.stepMax, QUICK_SNAPSHOTS.stepMax),
     };
   }
+}
+
+/**
+ * Checks liveness after the faults have ended. Within a bound, each group has one leader and serves a new write and a
+ * linearizable read, all members have the same log and state, and all calls settle.
+ */
+export async function checkLiveness(cluster: SimCluster, isComplete: () => boolean = () => true): Promise<void> {
+  endDelays(cluster);
   const timeout = recoveryTime(cluster);
   const deadline = cluster.now + timeout;
   const fail = (what: string): void => {
     if (cluster.kernel.violation !== undefined) return;
     cluster.kernel.violate('liveness', `${what}, ${timeout.toFixed(0)} ms after all faults were over`);
   };
-  for (const [group] of cluster.ledgers.entries()) {
+  for (const [group, ledger] of cluster.ledgers.entries()) {
     if (!(await serve(cluster, group, deadline))) {
-      fail(`g${group + 1} does not serve a fresh write and read`);
+      fail(`${ledger.group} does not serve a fresh write and read`);
       return;
     }
   }
@@ -157,12 +162,18 @@ export function readProbe(cluster: SimCluster, group: number): Probe {
   return (leader, done) => cluster.read(leader, group, PROBE_KEY, {}, done);
 }
 
+/** A session is the one entry that can be written without knowing the app. */
+function defaultProbes(cluster: SimCluster, group: number): Probe[] {
+  if (cluster.node(0).settings.app === undefined) return [writeProbe(cluster, group), readProbe(cluster, group)];
+  return [(leader, done) => cluster.session(leader, group, 'open', 0, 0, done)];
+}
+
 /** Retries at the current leader until each probe has succeeded, in order. */
 export async function serve(
   cluster: SimCluster,
   group: number,
   deadline: number,
-  probes = [writeProbe(cluster, group), readProbe(cluster, group)],
+  probes = defaultProbes(cluster, group),
 ): Promise<boolean> {
   for (const send of probes) {
     const ends: CallEnd[] = [];
@@ -186,7 +197,7 @@ export async function serve(
 /**
  * Whether all members match the sole leader. Runs after every step, so the conditions that usually fail come first.
  */
-function hasConverged(cluster: SimCluster, group: number): boolean {
+export function hasConverged(cluster: SimCluster, group: number): boolean {
   let leader: SimNode | undefined;
   for (const node of cluster.nodes) {
     const found = node.group(group);

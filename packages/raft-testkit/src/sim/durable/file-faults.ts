@@ -32,7 +32,7 @@ export class FileFaults {
       victim.node.crash();
       replica.files.replace(copies);
       replica.isDamaged = true;
-      kernel.trace.tell(kernel.now, victim.node.id, `** has ${what} files in g${group + 1}`);
+      kernel.trace.tell(kernel.now, victim.node.id, `** has ${what} files in ${this.#cluster.ledger(group).group}`);
       victim.node.start();
     }
     for (const replica of this.#directories.map((directory) => directory.replica(group)))

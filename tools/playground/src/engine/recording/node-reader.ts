@@ -1,6 +1,7 @@
-import { type Configuration, type ConsensusState, type GroupId, groupId } from '@lolraft/raft-core';
+import { type Configuration, type ConsensusState, type GroupId } from '@lolraft/raft-core';
 import { findMember } from '@lolraft/raft-core/internal';
 import type { BaseSimCluster, SimNode } from '@lolraft/raft-testkit';
+import { groupNameOf } from '@lolraft/raft-testkit/internal';
 import type { EntryView } from '../../model.js';
 import { describeFailure } from '../live/failures.js';
 import { describeEntry } from './describe.js';
@@ -26,7 +27,7 @@ export class NodeReader {
     this.#cluster = cluster;
     this.#node = node;
     this.#group = group;
-    this.#groupId = groupId(`g${group + 1}`);
+    this.#groupId = groupNameOf(group);
     this.#isReplay = isReplay;
   }
 

@@ -1,5 +1,6 @@
 import { parseEnvelopeGroup } from '@lolraft/raft-core/internal';
 import type { SimClient, BaseSimCluster } from '@lolraft/raft-testkit';
+import { groupNameOf } from '@lolraft/raft-testkit/internal';
 import { CLIENT, type MessageView } from '../../model.js';
 import { describeMessage } from './describe.js';
 
@@ -21,7 +22,7 @@ export class Traffic {
       const { from, to, arrivesAt } = packet;
       for (const envelope of packet.envelopes) {
         const { message } = envelope;
-        if (envelope.group !== '' && parseEnvelopeGroup(envelope.group).group !== `g${group + 1}`) continue;
+        if (envelope.group !== '' && parseEnvelopeGroup(envelope.group).group !== groupNameOf(group)) continue;
         const term = 'term' in message && message.term > 0 ? message.term : undefined;
         const drop = (): void => {
           packet.envelopes = packet.envelopes.filter((other) => other !== envelope);

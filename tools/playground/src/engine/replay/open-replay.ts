@@ -46,7 +46,7 @@ async function replayOf(source: ReplaySource): Promise<Replay> {
 
 async function sessionOf(replay: Replay, link: ReplayLink): Promise<Session> {
   checkScenario(replay.scenario);
-  const first = await recordReplay(replay, link.group ?? 'g1');
+  const first = await recordReplay(replay, link.group ?? 'main');
   // Which group fails is known only after a run.
   const group = link.group ?? groupIn(first.result.violation?.what ?? '') ?? first.group;
   if (!first.groups.includes(group)) throw new RangeError(`it has no group ${group}`);

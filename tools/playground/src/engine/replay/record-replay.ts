@@ -14,7 +14,7 @@ export interface RecordedReplay {
 
 /** The first group that a line of a trace or a violation names. */
 export function groupIn(text: string): string | undefined {
-  return /\bg\d+\b/.exec(text)?.[0];
+  return /\b(main|g\d+)\b/.exec(text)?.[0];
 }
 
 /**
@@ -32,7 +32,7 @@ export async function recordReplay(replay: Replay, group: string): Promise<Recor
   const result = await runScenario(replay, {
     onCluster: (created) => {
       cluster = created;
-      recorder = new Recorder(cluster, Number(group.slice(1)) - 1, true);
+      recorder = new Recorder(cluster, group === 'main' ? 0 : Number(group.slice(1)) - 1, true);
       cluster.kernel.observer = (isSettled) => {
         if (cluster.kernel.steps > MAX_STEPS)
           throw new RangeError(`the run has more than ${MAX_STEPS} steps, so reduce it with lol-sim --shrink`);
