@@ -22,7 +22,13 @@ export function drawAppScenario(random: SimRandom, makesSnapshots: boolean, fixe
     clients: 0,
     consensus: { ...basic.consensus, checkInterval: timeout * random.pick([0.2, 1]) },
     limits: { ...basic.limits, maxEntryBytes: DEFAULT_HOST_LIMITS.maxEntryBytes },
-    // A host mounts the services of an app once, so they would outlive a restart of only the group.
-    faults: { ...basic.faults, corrupt: 0, restartGroup: 0 },
+    faults: {
+      ...basic.faults,
+      corrupt: 0,
+      // A host mounts the services of an app once, so they would outlive a restart of only the group.
+      restartGroup: 0,
+      // To an app this is a crash. A client gives up a call that meets the failed node twice, which is no app's fault.
+      fail: 0,
+    },
   };
 }
