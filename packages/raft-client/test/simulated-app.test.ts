@@ -86,6 +86,21 @@ describe("runSeed with a user's app and clients", () => {
     expect((await firstFailure({ app, clients: adding() })).error.violation.rule).to.equal('replicas differ');
   });
 
+  it('compares no snapshots if the app switches that off', async () => {
+    let views = 0;
+    const comparison = { snapshots: false, format: 'padded' };
+    const padded = (right: Counter): Partial<Counter> => ({
+      comparison,
+      snapshot: () => {
+        const bytes = Buffer.from(JSON.stringify(right.query(null)) + ' '.repeat(++views));
+        return { read: () => [bytes] };
+      },
+    });
+    await runSeed(1, { app: () => counter(padded), clients: exact });
+    comparison.snapshots = true;
+    await assert.rejects(runSeed(1, { app: () => counter(padded), clients: exact }), /replicas differ/);
+  });
+
   for (const method of ['apply', 'snapshot', 'install'] as const) {
     it(`fails if ${method} throws`, async () => {
       const broken = (): never => {

@@ -123,7 +123,9 @@ export class AppRun {
 }
 
 function stateOf(app: RaftApp | undefined): SnapshotSource | undefined {
-  return app?.comparison?.state?.() ?? app?.snapshot?.();
+  const comparison = app?.comparison ?? {};
+  if (comparison.state !== undefined) return comparison.state();
+  return 'snapshots' in comparison && comparison.snapshots === false ? undefined : app?.snapshot?.();
 }
 
 async function digestOf(source: SnapshotSource | undefined): Promise<string> {
