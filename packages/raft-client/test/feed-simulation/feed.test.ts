@@ -4,7 +4,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { noCoverage, simulateFeed, type Tamper } from './simulate.js';
 
-const SEED = 1;
+const SEED = 13;
 
 /** Replaces each refused item. */
 function atRefusals(replace: (item: FeedItem) => FeedItem[] | Promise<never>): Tamper {

@@ -3,7 +3,7 @@
 // 1. A consumer's next item is the next such command, with its refusal. So no dropped retry is an item.
 // 2. That also holds after any position that it has stored, and after the position of a result of `watch`.
 // 3. A client's feed fails only if every member has compacted the next command. A node's feed fails if that node has,
-//    or if it cannot serve.
+//    or if it cannot serve. Below cluster version 11, a snapshot has no outcomes, so a position before it may be gone.
 // 4. After the faults, each consumer reaches the last command.
 import assert from 'node:assert/strict';
 import { AppError, type ErrorCode, type Feed, type FeedItem, type FollowOptions, RaftError } from '@lolraft/raft-core';
@@ -16,6 +16,8 @@ import { accountApp, type Applied, codec } from './account.js';
 const FEED_TIMEOUT = 100_000;
 /** Of each writer, because some runs have a leader only after the faults. */
 const MIN_WRITES = 15;
+/** The last cluster version whose snapshots have no outcomes. Every fifth seed stays at it. */
+const WITHOUT_OUTCOMES = 10;
 /** The errors of a node that has no leader or has stopped. */
 const NODE_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNAVAILABLE', 'REMOVED', 'STORE_REFUSED']);
 
@@ -40,7 +42,10 @@ export async function simulateFeed(seed: number, coverage = noCoverage(), tamper
   const applied: Applied[] = [];
   let cluster: SimCluster;
   await runSeed(seed, {
-    onCluster: (created) => (cluster = created),
+    onCluster: (created) => {
+      cluster = created;
+      if (seed % 5 === 0) for (const node of cluster.nodes) node.build = { ...node.build, floor: WITHOUT_OUTCOMES };
+    },
     app: () => accountApp(applied),
     clients: (world) => new FeedRun(cluster, world, applied, coverage, tamper).run(),
   });
@@ -66,10 +71,15 @@ class FeedRun {
     this.#tamper = tamper ?? ((feed) => feed);
     cluster.kernel.observer = () => {
       for (const node of cluster.nodes) {
-        const base = node.group(0)?.consensusState.log.baseIndex ?? 0;
+        const state = node.group(0)?.consensusState;
+        const base = (this.#storesOutcomes ? state?.log.baseIndex : state?.snapshot.index) ?? 0;
         if (base > (this.#compacted.get(node) ?? 0)) this.#compacted.set(node, base);
       }
     };
+  }
+
+  get #storesOutcomes(): boolean {
+    return this.#cluster.node(0).build.floor !== WITHOUT_OUTCOMES;
   }
 
   async run(): Promise<void> {
@@ -199,9 +209,11 @@ class FeedRun {
   }
 
   #checkGone(stored: readonly Cursor[], holders: readonly SimNode[], error: RaftError): void {
-    const next = this.#applied[(stored.at(-1) as Cursor).count]?.index ?? Infinity;
+    const { count } = stored.at(-1) as Cursor;
+    const nextCommand = this.#applied[count]?.index ?? Infinity;
+    const next = this.#storesOutcomes ? nextCommand : (this.#applied[count - 1]?.index ?? 0) + 1;
     const holder = holders.find((node) => (this.#compacted.get(node) ?? 0) < next);
-    assert.ok(holder === undefined, `${holder?.id} has never compacted the next command, ${next}: ${error.message}`);
+    assert.ok(holder === undefined, `${holder?.id} has never compacted entry ${next}: ${error.message}`);
     this.#coverage.gone++;
   }
 
