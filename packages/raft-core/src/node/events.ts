@@ -92,7 +92,7 @@ export interface HostEvents {
   };
   /** The replica on this node agrees with the majority again, or an operator has kept it, as of `index`. */
   repaired: { readonly group: GroupId; readonly index: number; readonly message: string };
-  /** `AppComparison.state` has failed, so only the results are compared. Not repeated before it has worked again. */
+  /** The scan of the state has failed, so only the results are compared. Not repeated before it has worked again. */
   digestFailed: { readonly group: GroupId; readonly index: number; readonly error: unknown };
   /** Free disk space has fallen to the reserve (`true`), or is available again. */
   diskFull: { readonly full: boolean };

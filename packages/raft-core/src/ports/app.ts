@@ -27,9 +27,14 @@ export type Steps<T> = Iterator<undefined, T, undefined>;
 export interface AppComparison {
   /**
    * The current state as bytes that are equal on all correct replicas, regardless of chunking. It is a view with the
-   * guarantees of `RaftApp.snapshot`. Without it, only the responses are compared.
+   * guarantees of `RaftApp.snapshot`. Without it, `snapshots` applies.
    */
   state?(): SnapshotSource;
+  /**
+   * Whether an app without `state` has the bytes of `RaftApp.snapshot` compared now and then. A difference only raises
+   * the alarm, also with `repair`. Set it to false if equal states can give unequal bytes. Default: true.
+   */
+  readonly snapshots?: boolean;
   /** The part of a response that is compared, if correct replicas may differ in the rest. It gets no `AppError`. */
   readonly comparedPart?: (response: Uint8Array) => Uint8Array;
   /**
@@ -137,8 +142,8 @@ export interface RaftApp {
    * batches and read later. Its cost must not grow with the state: use a persistent tree or copy-on-write. A throw
    * fails only this snapshot.
    *
-   * The same state should give the same bytes on every replica. Without `snapshot` or `fold`, the log is never
-   * compacted.
+   * The same state should give the same bytes on every replica, which `comparison.snapshots` checks. A view may be
+   * taken for that alone, and while another is open. Without `snapshot` or `fold`, the log is never compacted.
    */
   snapshot?(): SnapshotSource;
 

@@ -2,7 +2,8 @@ import type { AppliedCommand, MaybePromise, SnapshotSource, StoredSnapshot } fro
 
 /**
  * Makes the app's own files the base of its log. The node compacts its log up to a
- * checkpoint, which only refers to these files. It calls `RaftApp.snapshot` only for a follower or a backup.
+ * checkpoint, which only refers to these files. It calls `RaftApp.snapshot` only for a follower, a backup, or the
+ * rare scan of `comparison.snapshots`.
  *
  * A start calls `open` if the base of the log is a checkpoint, and `RaftApp.install` otherwise. `install` must replace
  * whatever the files hold, also after a failed `open`. It need not sync: a crash before the next checkpoint repeats it.

@@ -54,6 +54,8 @@ export function observedDirectoryApp(
       install: async (snapshot) => {
         map = snapshot === undefined ? initialMap : await readMap(snapshot);
       },
+      // A restored map may have its fields in another order.
+      comparison: { snapshots: false },
       snapshot: () => {
         const view = map;
         return { read: () => [new TextEncoder().encode(JSON.stringify(view))] };

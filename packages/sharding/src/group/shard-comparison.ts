@@ -9,6 +9,8 @@ export function shardComparison(app: AppComparison, ownership: () => StoredOwner
     get format() {
       return `shard 1 ${app.format ?? ''}`;
     },
+    // A shard's snapshot holds its key ranges too, whose bytes may differ between correct replicas.
+    snapshots: false,
     ...(app.comparedPart !== undefined && { comparedPart: app.comparedPart }),
     ...(app.lostResponse !== undefined && { lostResponse: app.lostResponse }),
     ...(app.keyOrder !== undefined && { keyOrder: app.keyOrder }),

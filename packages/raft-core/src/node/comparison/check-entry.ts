@@ -11,6 +11,8 @@ export interface Mark {
   readonly type: 'mark';
   readonly mark: number;
   readonly withState: boolean;
+  /** Starts the scan of `SnapshotScan` instead. */
+  readonly withSnapshot?: boolean;
 }
 
 /** The digests that every replica must have at a mark. */
@@ -55,10 +57,10 @@ export interface Digest {
   readonly support: (typeof SUPPORTS)[number];
 }
 
-/** See `keyOrder` and `changesOf` in `AppComparison`. */
-const KINDS = ['results', 'state', 'order', 'changes'] as const;
+/** See `keyOrder` and `changesOf` in `AppComparison`, and `SnapshotScan`. */
+const KINDS = ['results', 'state', 'order', 'changes', 'snapshot'] as const;
 const SUPPORTS = ['unconfirmed', 'majority', 'disputed', 'copied', 'leader', 'inherited'] as const;
-const [MARK, MARK_WITH_STATE, REPORT, KEEP] = [1, 2, 3, 4];
+const [MARK, MARK_WITH_STATE, REPORT, KEEP, MARK_WITH_SNAPSHOT] = [1, 2, 3, 4, 5];
 const HEADER_BYTES = 9;
 const DIGEST_BYTES = 18;
 /** Digests in one report, at most. */
@@ -68,7 +70,8 @@ export function encodeCheck(check: Check): Uint8Array {
   const digests = check.type === 'report' ? check.digests : [];
   const bytes = new Uint8Array(HEADER_BYTES + digests.length * DIGEST_BYTES);
   const view = new DataView(bytes.buffer);
-  if (check.type === 'mark') view.setUint8(0, check.withState ? MARK_WITH_STATE : MARK);
+  if (check.type === 'mark')
+    view.setUint8(0, check.withState ? MARK_WITH_STATE : check.withSnapshot ? MARK_WITH_SNAPSHOT : MARK);
   else view.setUint8(0, check.type === 'keep' ? KEEP : REPORT);
   view.setBigUint64(1, BigInt(check.type === 'keep' ? check.node : check.mark), true);
   for (const [i, { kind, support, format, value, after }] of digests.entries()) {
@@ -90,6 +93,7 @@ export function decodeCheck(bytes: Uint8Array): Check | undefined {
   const type = view.getUint8(0);
   const mark = Number(view.getBigUint64(1, true));
   if (type === MARK || type === MARK_WITH_STATE) return { type: 'mark', mark, withState: type === MARK_WITH_STATE };
+  if (type === MARK_WITH_SNAPSHOT) return { type: 'mark', mark, withState: false, withSnapshot: true };
   if (type !== REPORT) return type === KEEP ? { type: 'keep', node: mark } : undefined;
   const digests: Digest[] = [];
   for (let at = HEADER_BYTES; at < bytes.length; at += DIGEST_BYTES) {
@@ -112,10 +116,13 @@ export function areComparable(a: Digest, b: Digest): boolean {
   return a.kind === b.kind && a.format === b.format && a.after === b.after;
 }
 
-/** Whether a report has a digest with this support. Without `kind`, any but `order` counts. */
+/** Whether a report has a digest with this support. Without `kind`, any but `order` and `snapshot` counts. */
 export function hasSupport({ digests }: Pick<Report, 'digests'>, support: Digest['support'], kind?: 'state'): boolean {
-  return digests.some((each) => each.support === support && (kind ? each.kind === kind : each.kind !== 'order'));
+  const counts = (each: Digest): boolean => (kind ? each.kind === kind : each.kind !== 'order' && !isOfSnapshot(each));
+  return digests.some((each) => each.support === support && counts(each));
 }
+
+export const isOfSnapshot = ({ kind }: Digest): boolean => kind === 'snapshot';
 
 export const hashText = (text: string): number => hashBytes(new TextEncoder().encode(text));
 export const formatOf = (comparison: AppComparison | undefined): number => hashText(comparison?.format ?? '');

@@ -3,11 +3,20 @@ import { isVoter } from '../../consensus/quorum.js';
 import { EntryKind } from '../../model/entry.js';
 import { invariant } from '../../model/errors.js';
 import { PeerTopic } from '../../model/messages.js';
-import { type Check, decodeCheck, type Digest, encodeCheck, hasSupport, type Round } from './check-entry.js';
+import {
+  type Check,
+  decodeCheck,
+  type Digest,
+  encodeCheck,
+  hasSupport,
+  isOfSnapshot,
+  type Round,
+} from './check-entry.js';
 import { type ComparisonDeps, followsLeader, intervalOf } from './deps.js';
 import type { Divergence } from './divergence.js';
 import { CONTESTED } from './messages.js';
 import type { ResultDigest } from './result-digest.js';
+import type { SnapshotScan } from './snapshot-scan.js';
 import type { StateScanner } from './state-scanner.js';
 import { asVote, Tally } from './tally.js';
 
@@ -18,6 +27,7 @@ const GRACE_FRACTION = 1 / 4;
 interface Replica {
   readonly results: ResultDigest;
   readonly scanner: StateScanner;
+  readonly snapshotScan: SnapshotScan;
   readonly isDisputed: boolean;
   readonly lacksEntry: boolean;
   readonly divergence: Divergence;
@@ -77,7 +87,8 @@ export class CheckWriter {
     const scan = scanner.running === undefined ? scanner.round : undefined;
     const { round } = results;
     if (round !== undefined) {
-      const isScanned = scanner.round?.mark === round.mark;
+      // Results never wait for the scan of a snapshot, which gets a report of its own.
+      const isScanned = scanner.round?.mark === round.mark && this.#deps.app.comparison?.state !== undefined;
       if (isScanned && scan === undefined && !isLeaving && !this.#hasReached(this.#last.at + grace)) return;
       this.#report(isScanned && scan ? [round, scan] : [round], isLeaving || this.isFlushing ? grace : Infinity);
     } else if (scan === undefined || !this.#report([scan], Infinity)) this.#markIfDue(isLeaving);
@@ -106,7 +117,8 @@ export class CheckWriter {
     const isUrgent = !isIdle && (isLeaving || this.isFlushing);
     if (!isUrgent && !this.#hasReached(this.#neededAt + intervalOf(this.#deps))) return;
     const withState = mayScan && app.comparison?.state !== undefined && (this.isScanWanted || scanner.isDue);
-    if (!this.append({ type: 'mark', mark: 0, withState })) return;
+    const withSnapshot = mayScan && !isIdle && !isUrgent && this.#replica.snapshotScan.isDue;
+    if (!this.append({ type: 'mark', mark: 0, withState, withSnapshot })) return;
     this.#neededAt = Infinity;
     if (mayScan) this.isScanWanted = false;
   }
@@ -145,7 +157,8 @@ export class CheckWriter {
     const open = own.filter((digest) => digest.kind !== 'order' && !tally.hasMajority(digest));
     if (open.length > 0 && pending > 0 && !this.#hasReached(startedAt + timeout)) return false;
     const [{ mark, firstCommand }] = rounds;
-    if (!followsLeader(this.#deps)) return this.append({ type: 'report', mark, digests: tally.byMajority() });
+    if (!followsLeader(this.#deps) || own.some(isOfSnapshot))
+      return this.append({ type: 'report', mark, digests: tally.byMajority() });
     // The leader of an earlier term may have acknowledged other results, so no majority may overwrite it.
     const isInherited = firstCommand < (this.#deps.consensus.state.leadership?.termStart ?? 0);
     // That scan confirms no copy and ends no alarm, so another one follows.
@@ -168,7 +181,8 @@ export class CheckWriter {
     const [{ mark }] = rounds;
     const own = rounds.flatMap(({ digests }) => digests);
     const isCollected = ({ kind }: Digest): boolean => own.some((digest) => digest.kind === kind);
-    const withState = own.some(({ kind }) => kind === 'state');
+    const ofSnapshot = own.some(isOfSnapshot);
+    const withState = ofSnapshot || own.some(({ kind }) => kind === 'state');
     const request = { topic: PeerTopic.Digests, payload: encodeCheck({ type: 'mark', mark, withState }) };
     const timeout = options.electionTimeoutMax + (withState ? 2 * (this.#replica.scanner.last?.duration ?? 0) : 0);
     const voters = consensus.state.others().filter(({ id }) => isVoter(configuration, id));
@@ -187,7 +201,7 @@ export class CheckWriter {
       void collect(host.requests.request(id, group, request, timeout), (payload) => {
         const vote = payload && decodeCheck(payload);
         if (vote?.type === 'report' && vote.mark === mark) tally.votes.set(id, vote.digests.filter(isCollected));
-        else if (vote?.type === 'report') tally.waiting.push(vote);
+        else if (vote?.type === 'report' && !ofSnapshot) tally.waiting.push(vote);
       });
     this.#collections = [...this.#collections, collection];
     return collection;

@@ -37,6 +37,7 @@ import {
   type Digest,
   encodeCheck,
   hasSupport,
+  isOfSnapshot,
   type Keep,
   hashText,
   type Report,
@@ -49,6 +50,7 @@ import { BINDING, Divergence } from './divergence.js';
 import { hashResponseInSteps, STEP_BYTES } from './hashes.js';
 import { DISPUTED, difference, RECOMPUTED, SERVES } from './messages.js';
 import { comparedPart, ResultDigest, type StoredDigests } from './result-digest.js';
+import { SnapshotScan } from './snapshot-scan.js';
 import { StateScanner } from './state-scanner.js';
 import { asVote } from './tally.js';
 
@@ -59,6 +61,7 @@ const MAX_SCAN_LAG = 10_000;
 export class Comparison {
   results: ResultDigest;
   readonly scanner: StateScanner;
+  readonly snapshotScan: SnapshotScan;
   readonly writer: CheckWriter;
   readonly divergence: Divergence;
   readonly #deps: ComparisonDeps;
@@ -82,6 +85,7 @@ export class Comparison {
     this.scanner = new StateScanner(deps);
     this.writer = new CheckWriter(deps, this);
     this.divergence = new Divergence(deps);
+    this.snapshotScan = new SnapshotScan(deps, this.scanner, this.divergence);
     if (log.lastIndex > 0) this.#wantScan();
   }
 
@@ -137,7 +141,8 @@ export class Comparison {
     const { applier, consensus } = this.#deps;
     if (consensus.state.divergence !== undefined || this.lacksEntry || this.isVerifying) return true;
     const isReplay = !isRequested && applier.applied < Math.min(this.#stored.lastReport, consensus.state.log.lastIndex);
-    return (isReplay || this.#scanReport !== undefined) && this.#mayStop;
+    const awaitsScan = this.#scanReport !== undefined && this.#deps.app.comparison?.state !== undefined;
+    return (isReplay || awaitsScan) && this.#mayStop;
   }
 
   /** Whether the app has proved not to be deterministic in its present version. No report stops a replica then. */
@@ -183,6 +188,8 @@ export class Comparison {
     for (let index = batch.firstIndex; this.#isOn && index < batch.lastIndex; index++) {
       const check = checkAt(batch, index);
       if (check === undefined) continue;
+      if (check.type === 'mark' && check.withSnapshot && this.#scansSnapshot(batch, index))
+        return batch.slice(batch.firstIndex, index);
       if (check.type === 'mark' ? check.withState && this.#scans(batch, index) : this.#mayStop || check.type === 'keep')
         return batch.slice(batch.firstIndex, index);
     }
@@ -196,6 +203,10 @@ export class Comparison {
     if (mark > lastStateMark) return consensus.state.log.lastTime - batch.time(mark) <= MAX_SCAN_LAG;
     // A replay scans once. It would wait long for an app's files, which the scan after each start compares anyway.
     return mark === lastStateMark && app.durableState?.applied === undefined;
+  }
+
+  #scansSnapshot(batch: EntryBatch, mark: number): boolean {
+    return this.snapshotScan.covers(mark) && this.#scans(batch, mark);
   }
 
   /** Hashes long responses before `applied`, which would do so in one step. */
@@ -221,6 +232,7 @@ export class Comparison {
     }
     this.divergence.announceUnapplied(this.#mayStop);
     this.#hashes = undefined;
+    if (commands.length > 0) this.snapshotScan.stateChanged();
     this.#deps.consensus.setUnreported(followsLeader(this.#deps) && this.firstUnreported !== Infinity);
     if (batch.lastIndex >= (this.#request?.mark ?? Infinity) || this.blocksApply) this.#request?.resolve();
   }
@@ -232,6 +244,7 @@ export class Comparison {
   installed(index: number, stored: StoredDigests, unappliedIndex?: number): void {
     this.#restartAt(index, stored);
     this.#wantScan();
+    if (index > 0) this.snapshotScan.stateChanged();
     this.divergence.installed(index);
     if (unappliedIndex !== undefined) this.divergence.couldNotApply(unappliedIndex);
     this.divergence.announceUnapplied(this.#mayStop);
@@ -250,6 +263,7 @@ export class Comparison {
 
   /** A majority may be possible now. */
   peerUp(): void {
+    this.snapshotScan.memberStarted();
     if (this.divergence.status !== undefined) this.#wantScan();
   }
 
@@ -316,10 +330,18 @@ export class Comparison {
     if (check.type === 'keep') this.#kept(check, index);
     else if (check.type === 'report') {
       if (reported !== undefined) this.#compare(reported, check, index);
-      if (this.scanner.round?.mark === check.mark && check.digests.some(({ kind }) => kind === 'state'))
+      if (
+        this.scanner.round?.mark === check.mark &&
+        check.digests.some((each) => each.kind === 'state' || isOfSnapshot(each))
+      )
         this.#scanReport = { report: check, index };
       this.#compareScan();
     } else if (check.withState) this.#scan(batch, this.results.round as Round);
+    else if (check.withSnapshot) {
+      this.snapshotScan.markPassed(index);
+      if (index === batch.lastIndex && this.#scansSnapshot(batch, index))
+        this.snapshotScan.begin(this.results.round as Round);
+    }
   }
 
   #scan(batch: EntryBatch, round: Round): void {
@@ -343,9 +365,10 @@ export class Comparison {
   #compare({ mark, firstCommand, digests, isResumed }: Round, report: Report, at: number): void {
     const { divergence } = this;
     if (at <= divergence.acceptedTo || this.isDisputed || divergence.finding !== undefined) return;
+    const first = digests[0] as Digest;
+    if (isOfSnapshot(first)) return this.snapshotScan.compare(first, report);
     const reportOf = (own: Digest): Digest | undefined => report.digests.findLast((each) => areComparable(each, own));
     const isReplay = at <= this.#stored.lastReport;
-    const first = digests[0] as Digest;
     const isState = first.kind === 'state';
     const index = isState ? this.#stateAgreedAt + 1 : Math.min(Math.max(firstCommand, first.after + 1), mark);
     const own = digests.find((each) => (reportOf(each) ?? each).value !== each.value);

@@ -14,8 +14,9 @@ export const BINDING: readonly Digest['support'][] = ['inherited', 'leader', 'ma
  * - `unconfirmed`: the alarm ends when the replica agrees with a majority.
  * - `unique`: likewise. Clients have its results, which a replay may not reproduce, so it takes snapshots.
  * - `outvoted`: only a peer's snapshot or `keep` ends the alarm.
+ * - `snapshot`: see `SnapshotScan`. Equal results do not end this alarm, and any other alarm replaces it.
  */
-type Warning = 'unconfirmed' | 'unique' | 'outvoted';
+type Warning = 'unconfirmed' | 'unique' | 'outvoted' | 'snapshot';
 
 /** `unapplied`: see `Divergence.unappliedIndex`. */
 type Cause = Finding | Warning | 'unapplied';
@@ -91,14 +92,15 @@ export class Divergence {
 
   /** Raises the alarm of a replica that keeps serving. */
   warn(index: number, text: string, warning: Warning): void {
-    if (this.status !== undefined && (!this.warns('unconfirmed') || warning === 'unconfirmed')) return;
+    const replaces = this.warns('snapshot') || (this.warns('unconfirmed') && warning !== 'unconfirmed');
+    if (this.status !== undefined && (!replaces || warning === 'snapshot')) return;
     this.#announce(warning, index, text);
     if (warning === 'unique') void this.#deps.snapshots?.storeState();
   }
 
   agrees(mark: number): void {
     // The majority may lack the same entry.
-    if (this.warns('outvoted') || this.#unappliedIndex !== undefined) return;
+    if (this.warns('outvoted') || this.warns('snapshot') || this.#unappliedIndex !== undefined) return;
     if (mark >= (this.status?.index ?? 0)) this.end(mark, 'agrees with the majority');
   }
 

@@ -32,6 +32,16 @@ export function unapplied(index: number): string {
   return `its replica could not apply entry ${index} as the leader had run it, so it may lack an acknowledged write.`;
 }
 
+export function snapshotDifference(index: number, mark: number, hasMajority: boolean): string {
+  const what = hasMajority ? "its snapshot differs from the majority's" : 'the snapshots of the replicas differ';
+  return (
+    `${what}, between index ${index} and ${mark}. ${SERVES} Check that all nodes have applied each command with the ` +
+    'same code, and that commands use no clock, random numbers or outside state. If snapshot() can give unequal bytes ' +
+    'for equal states, this alarm may be false: give the app a comparison.state that does not, or switch this scan ' +
+    'off with comparison: { snapshots: false }.'
+  );
+}
+
 /** @param reference what the replica differs from; undefined for its own log. */
 export function difference(isState: boolean, index: number, mark: number, reference: string | undefined): string {
   const what = isState ? 'another state' : 'other results';

@@ -52,8 +52,16 @@ export class StateScanner {
     );
   }
 
-  /** Takes the view at once, so the app must be idle. */
-  begin(at: Round, takeView: () => SnapshotSource, isUrgent: () => boolean): void {
+  /**
+   * Takes the view at once, so the app must be idle.
+   * @param label of the digest, if the view is not that of `AppComparison.state`.
+   */
+  begin(
+    at: Round,
+    takeView: () => SnapshotSource,
+    isUrgent: () => boolean,
+    label?: Pick<Digest, 'kind' | 'format'>,
+  ): void {
     invariant(this.running === undefined, 'a replica runs one scan at a time');
     const { app, group, host } = this.#deps;
     const { comparison } = app;
@@ -63,7 +71,7 @@ export class StateScanner {
     const scan = async (): Promise<void> => {
       const { value, size } = await digestState(takeView(), new TimeSlicer(host.clock, { isUrgent }), isCancelled);
       if (isCancelled()) return;
-      digests.push(digestOf('state', comparison, value));
+      digests.push({ ...digestOf('state', comparison, value), ...label });
       if (order !== undefined) digests.push(digestOf('order', comparison, order >>> 0));
       const duration = host.now() - startedAt;
       this.last = { duration, version, dueAt: size > SMALL_STATE ? host.now() + PAUSE_FACTOR * duration : -Infinity };

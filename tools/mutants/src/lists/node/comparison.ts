@@ -188,5 +188,13 @@ export const COMPARISON: readonly Mutant[] = [
     'index < 0',
   ),
   core('a-deploy-looks-like-a-dispute', RULE, 'node/comparison/result-digest', '<= this.#beganAt', '<= -this.#beganAt'),
+  core('unequal-snapshots-begin-a-dispute', RULE, 'node/comparison/check-entry', ' && !isOfSnapshot(each)', ''),
+  core(
+    'unequal-snapshots-stop-a-replica',
+    RULE,
+    'node/comparison/comparison',
+    'if (isOfSnapshot(first)) return',
+    'if (isOfSnapshot(first) && !this.#mayStop) return',
+  ),
   core('the-only-right-replica-is-removed', RULE, 'node/group/keep-state', "['remove', ", '['),
 ];
