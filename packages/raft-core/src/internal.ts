@@ -1,7 +1,7 @@
 // Only for other packages of lol. These exports are not stable.
 export { areComparable, checkAt, decodeCheck, type Digest } from './node/comparison/check-entry.js';
-export { avalanche } from './node/comparison/hashes.js';
-export { ResultDigest } from './node/comparison/result-digest.js';
+export { avalanche, hashResponse } from './node/comparison/hashes.js';
+export { comparedPart, ResultDigest } from './node/comparison/result-digest.js';
 export {
   beginsGroupsBackup,
   encodeGroupsBackup,

@@ -44,11 +44,11 @@ export function isFactory(app: unknown): app is RaftAppFactory<unknown, unknown>
 }
 
 /** @throws {InvalidArgumentError} */
-export function refuseClass(factory: RaftAppFactory<unknown, unknown>): void {
+export function refuseClass(factory: RaftAppFactory<unknown, unknown>, caller = 'start'): void {
   // Only a class has a prototype that cannot be replaced.
   const prototype = Object.getOwnPropertyDescriptor(factory, 'prototype');
   if (prototype?.writable === false || hasMethods(prototype?.value, 'apply'))
-    throw classAppError('start', `new ${factory.name}()`, `pass a function that makes it: () => new ${factory.name}()`);
+    throw classAppError(caller, `new ${factory.name}()`, `pass a function that makes it: () => new ${factory.name}()`);
 }
 
 /** @throws {InvalidArgumentError} or the error of the factory. Its cleanups have run then. */

@@ -14,6 +14,7 @@ export const realTimers = {
 /** The callbacks that a cluster has deferred to the end of a turn of the event loop. */
 export class EventLoop {
   #pending = 0;
+  readonly #held = new Set<Promise<unknown>>();
 
   defer(callback: () => void): void {
     this.#pending++;
@@ -23,10 +24,21 @@ export class EventLoop {
     });
   }
 
+  /** The loop is not idle before this real I/O has ended, so that it takes no time of the cluster. */
+  hold<T>(work: Promise<T>): Promise<T> {
+    const ended: Promise<unknown> = Promise.allSettled([work]).then(() => this.#held.delete(ended));
+    this.#held.add(ended);
+    return work;
+  }
+
   /** Resolves when no callback or promise reaction is pending, so only a timer or real I/O can advance the cluster. */
   idle(): Promise<void> {
     return new Promise((resolve) => {
-      const check = (): void => (this.#pending === 0 ? resolve() : void realTimers.setImmediate(check));
+      const check = (): void => {
+        if (this.#held.size > 0) void Promise.all(this.#held).then(() => realTimers.setImmediate(check));
+        else if (this.#pending > 0) realTimers.setImmediate(check);
+        else resolve();
+      };
       realTimers.setImmediate(check);
     });
   }

@@ -3,7 +3,8 @@ import { errorMessage } from '@lolraft/app/internal';
 /**
  * `testCluster` and `replay` report a fault in the app by an `AppTestError` with one of these codes.
  *
- * - `NODES_DIFFER`: Two nodes have different results or states. The message names the command and both values.
+ * - `NODES_DIFFER`: Two nodes have different results or states. The message names the command and both values. Or a
+ *   `RaftApp` differs after it has installed its own snapshot.
  * - `MISSED_CHANGE`: The result of a watched query depends on something outside the state.
  * - `LATE_WORK`: After a command had ended, its state was used, or its promise was rejected and had no handler.
  * - `TIMEOUT`: A handler does not finish, or a timer keeps firing.

@@ -6,6 +6,7 @@ export {
   type TestCluster,
   type TestClusterOptions,
 } from './test-cluster.js';
+export type { RaftAppDeployOptions, RaftAppTestCluster } from './raft-app/test-cluster.js';
 
 // Replays the commands of an app.
 export { replay, type ReplayOptions, type ReplayResult } from './replay.js';

@@ -3,11 +3,13 @@ import { isDeclaredApp, type KeyFunctions, type MigrationReport, queueOf, refuse
 import { InvalidArgumentError, type OptionsInput } from '@lolraft/raft-core';
 import { aLog, readLog, toMilliseconds, checkOptionNames, type OptionNames } from '@lolraft/raft-core/internal';
 import { parseDate } from '@lolraft/node/internal';
+import { type GroupContext, isFactory, type RaftAppFactory } from '../raft-app/factory.js';
 import { type AppWithKeys, isShardedApp, noSqlite } from '../sharded-app/sharded-app.js';
 import { Cluster, type ClusterSettings } from './cluster.js';
 import { ClusterClient } from './cluster-client.js';
 import { readPrint } from './deploys/reports.js';
 import { checkCode } from './instance.js';
+import { type RaftAppTestCluster, startRaftAppCluster } from './raft-app/test-cluster.js';
 import { warnOnConsole } from '../open-client.js';
 
 export interface TestClusterOptions {
@@ -61,6 +63,14 @@ export function testCluster<A extends DeclaredApp>(
   app: AppWithKeys<A>,
   options?: OptionsInput<Omit<TestClusterOptions, 'sqlite'>>,
 ): Promise<ShardedTestCluster<A>>;
+/**
+ * The same for a function that makes a `RaftApp`, as `start` takes it. After each call, the three nodes are compared
+ * with each other, and with an instance that has installed a snapshot.
+ */
+export function testCluster<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
+  app: RaftAppFactory<C, R, Q, A, GroupContext>,
+  options?: OptionsInput<Pick<TestClusterOptions, 'timeout'>>,
+): Promise<RaftAppTestCluster<C, R, Q, A>>;
 /** The compiler explains only the last overload. This one fits each kind of app, so it names the wrong option. */
 export function testCluster<A>(
   app: A extends DeclaredApp | AppWithKeys ? A : DeclaredApp,
@@ -69,8 +79,24 @@ export function testCluster<A>(
     : OptionsInput<A extends AppWithKeys ? Omit<TestClusterOptions, 'sqlite'> : TestClusterOptions>,
 ): Promise<ClusterFor<A>>;
 export async function testCluster(
-  app: DeclaredApp | AppWithKeys,
+  app: DeclaredApp | AppWithKeys | RaftAppFactory<unknown, unknown, unknown, unknown, GroupContext>,
   options: OptionsInput<TestClusterOptions> = {},
+): Promise<TestCluster<DeclaredApp> | ShardedTestCluster<DeclaredApp> | RaftAppTestCluster<unknown, unknown>> {
+  if (isFactory(app)) {
+    checkOptionNames<Pick<TestClusterOptions, 'timeout'>>(
+      'testCluster of a RaftApp',
+      options as object,
+      { timeout: true },
+      { only: true },
+    );
+    return await startRaftAppCluster(app, settingsOf(options).timeout);
+  }
+  return await startDeclared(app as DeclaredApp | AppWithKeys, options);
+}
+
+async function startDeclared(
+  app: DeclaredApp | AppWithKeys,
+  options: OptionsInput<TestClusterOptions>,
 ): Promise<TestCluster<DeclaredApp> | ShardedTestCluster<DeclaredApp>> {
   const { app: code, keys } = isShardedApp(app) ? app : { app, keys: undefined };
   if (keys !== undefined && options.sqlite !== undefined) throw noSqlite();
