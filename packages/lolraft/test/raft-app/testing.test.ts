@@ -59,7 +59,7 @@ describe('testCluster of a RaftApp', () => {
     await cluster.read(1);
   });
 
-  it('moves log time only by advance', async () => {
+  it('moves log time by advance, and a little by each write', async () => {
     await using cluster = await testCluster(
       build((_, { time }) => time),
       OPTIONS,
@@ -68,7 +68,7 @@ describe('testCluster of a RaftApp', () => {
     await cluster.advance('2m');
     await cluster.write({ id: 'c' });
     const [a, b, c] = (await Promise.all(['a', 'b', 'c'].map((id) => cluster.read(id)))) as [number, number, number];
-    expect([b - a, c - b]).to.deep.equal([0, 120_000]);
+    expect([b - a, c - b]).to.deep.equal([20, 120_020]);
   });
 
   it('elects another leader at a failover, and sets up the node that restarts', async () => {

@@ -47,6 +47,11 @@ export class RaftAppNodes extends NodeSet<Replica> {
     this.#setUps.push(setUp);
   }
 
+  /** Resolves once a caller has let the clock run for so long. */
+  sleep(milliseconds: number): Promise<void> {
+    return new Promise((resolve) => void this.clock.setTimer(milliseconds, resolve));
+  }
+
   /** Runs a call of a client, and then the checks. @param query that of a read. */
   async call<T>(send: () => Promise<T>, query?: Uint8Array): Promise<T> {
     const [result] = await this.step(() => this.run(Promise.allSettled([send()])));

@@ -9,9 +9,10 @@ import {
   type ServiceCallOptions,
   type WriteOptions,
 } from '@lolraft/raft-client';
-import { type AppCodec, InvalidArgumentError, type RaftNode } from '@lolraft/raft-core';
+import { type AppCodec, type Clock, InvalidArgumentError, type RaftNode } from '@lolraft/raft-core';
 import { checkOptionNames, codecOf, toMilliseconds } from '@lolraft/raft-core/internal';
 import { type GroupContext, isFactory, type RaftAppFactory, refuseClass } from '../../raft-app/factory.js';
+import type { ManualClock } from '../clocks.js';
 import type { Member } from '../node-set.js';
 import { RaftAppNodes } from './nodes.js';
 import type { Build } from './replica-check.js';
@@ -26,12 +27,46 @@ const RECONNECT_TIME = 3_000;
 /** `advance` gets the option `timeout` anew for each so many milliseconds of the clock. */
 const ADVANCE_STEP = 1_000;
 
+/** Milliseconds that the clock runs after a write, so that the nodes' short pauses end, such as that of a watch. */
+const WRITE_TIME = 20;
+/** With `eagerClock`, a client retries about seven times before it needs the clock. */
+const BACKOFF = { min: 0.01, max: 1_000 };
+
+/**
+ * `clock`, but a pause below a millisecond ends by itself. A stream notices a restart only when the test reads it
+ * again, and the clock stands still then.
+ */
+function eagerClock(clock: ManualClock): Clock {
+  /** The time that those pauses have skipped. Without it, a deadline would set its timer again forever. */
+  let skipped = 0;
+  return {
+    now: () => clock.now() + skipped,
+    random: () => clock.random(),
+    defer: (callback) => clock.defer(callback),
+    setTimer(delay, callback) {
+      if (delay >= 1) return clock.setTimer(delay, callback);
+      let isCancelled = false;
+      clock.defer(() => {
+        if (isCancelled) return;
+        skipped += Math.max(0, delay);
+        callback();
+      });
+      return { cancel: () => void (isCancelled = true) };
+    },
+  };
+}
+
 /** A real client whose calls also drive and check the nodes. */
 class CheckedClient extends RaftClient {
   readonly #nodes: RaftAppNodes;
 
   constructor(nodes: RaftAppNodes) {
-    super({ transport: nodes.network.client(), endpoints: nodes.addresses, clock: nodes.clock });
+    super({
+      transport: nodes.network.client(),
+      endpoints: nodes.addresses,
+      clock: eagerClock(nodes.clock),
+      backoff: BACKOFF,
+    });
     this.#nodes = nodes;
     nodes.clients.add(this);
   }
@@ -39,7 +74,7 @@ class CheckedClient extends RaftClient {
   override write(payload: Uint8Array, options: CommitOptions): Promise<Committed>;
   override write(payload: Uint8Array, options?: WriteOptions | NumberedOptions): Promise<Answer>;
   override write(payload: Uint8Array, options?: object): Promise<Answer | Committed> {
-    return this.#nodes.call(() => super.write(payload, options));
+    return this.#nodes.call(() => super.write(payload, options).finally(() => this.#nodes.sleep(WRITE_TIME)));
   }
 
   override read(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {
@@ -93,7 +128,7 @@ export class RaftAppTestCluster<C = Uint8Array, R = Uint8Array, Q = C, A = R> ex
     const { clock } = nodes;
     for (const end = clock.now() + milliseconds; clock.now() < end; ) {
       const delay = Math.min(ADVANCE_STEP, end - clock.now());
-      await nodes.step(() => nodes.run(new Promise<void>((resolve) => void clock.setTimer(delay, resolve))));
+      await nodes.step(() => nodes.run(nodes.sleep(delay)));
     }
     await nodes.verify();
   }
