@@ -36,9 +36,9 @@ export function snapshotDifference(index: number, mark: number, hasMajority: boo
   const what = hasMajority ? "its snapshot differs from the majority's" : 'the snapshots of the replicas differ';
   return (
     `${what}, between index ${index} and ${mark}. ${SERVES} Check that all nodes have applied each command with the ` +
-    'same code, and that commands use no clock, random numbers or outside state. If snapshot() can give unequal bytes ' +
-    'for equal states, this alarm may be false: give the app a comparison.state that does not, or switch this scan ' +
-    'off with comparison: { snapshots: false }.'
+    'same code, and that commands use no clock, random numbers or outside state. If snapshot() can give unequal ' +
+    'bytes for equal states, this alarm may be false: give the app a comparison.state that does not, or switch ' +
+    'this scan off with comparison: { snapshots: false }.'
   );
 }
 
