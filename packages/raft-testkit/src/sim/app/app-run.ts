@@ -125,7 +125,7 @@ export class AppRun {
 function stateOf(app: RaftApp | undefined): SnapshotSource | undefined {
   const comparison = app?.comparison ?? {};
   if (comparison.state !== undefined) return comparison.state();
-  return 'snapshots' in comparison && comparison.snapshots === false ? undefined : app?.snapshot?.();
+  return comparison.snapshots === false ? undefined : app?.snapshot?.();
 }
 
 async function digestOf(source: SnapshotSource | undefined): Promise<string> {
