@@ -136,6 +136,7 @@ export const REFERENCE: Parts = {
     'docs/reference/install.md': 'Platforms and installers',
     'docs/reference/core.md': 'Hosts, groups and apps',
     'docs/reference/groups.md': 'Many groups',
+    'docs/reference/feeds.md': 'Feeds and watches',
     'docs/reference/durability.md': 'Storages and durability',
     'docs/reference/erasure.md': 'Erasing data',
     'docs/reference/transports.md': 'Transports',

@@ -46,6 +46,9 @@ describe('the programs of the chapters', function () {
   for (const page of ['docs/introduction.md', 'docs/snapshots.md'])
     it(`${page} prints what it states`, () => follow(blocksOf(page)));
 
+  it('docs/reference/durability.md runs the suite of a snapshot store', () =>
+    follow(blocksOf('docs/reference/durability.md').filter(({ text }) => text.includes('store.test.mts'))));
+
   for (const [page, names] of Object.entries(LISTINGS))
     it(`${page} prints what it states, with the files that it links to`, async () => {
       for (const name of names) {

@@ -26,6 +26,8 @@ declare global {
 
   /** A store that refuses old tokens. */
   const store: { write(value: string, guard: { fence: number; signal: AbortSignal }): Promise<void> };
+  /** The database of a feed's consumer. */
+  const copy: { total: number; position: string | undefined; save(total: number, position: string): Promise<void> };
   /** Methods of a service. */
   function acquire(node: unknown, request: Uint8Array, signal: AbortSignal): Promise<Uint8Array>;
   function watch(node: unknown, request: Uint8Array, signal: AbortSignal): AsyncIterable<Uint8Array>;
