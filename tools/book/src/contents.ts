@@ -111,6 +111,7 @@ export const REFERENCE: Parts = {
   },
   Operations: {
     'docs/reference/health.md': 'Health',
+    'docs/reference/profiling.md': 'Profiles in production',
     'docs/reference/server.md': 'Servers',
     'docs/reference/chart.md': 'The Helm chart',
     'docs/reference/security.md': 'Security',

@@ -10,8 +10,7 @@ import { readProfile } from '../../src/profile/files.js';
 import { type Outcome, Project, ROOT } from './project.js';
 
 const read = (page: string): string => readFileSync(path.join(ROOT, page), 'utf8');
-const [, RECIPE = ''] = read('docs/reference/recipes.md').split('## Profile a node in production');
-const CHAPTER = read('docs/profiling.md') + RECIPE;
+const CHAPTER = read('docs/profiling.md') + read('docs/reference/profiling.md');
 const SHORT = '--warmup 0.2 --duration 2 --concurrency 4';
 
 function blocks(language: string): string[] {
