@@ -1,4 +1,4 @@
-// npm run example NAME [ARGUMENTS]: builds and starts an example. Without arguments, a cluster example runs as three
+// npm run example NAME [ARGUMENTS]: builds and starts an example. Without arguments, a cluster example runs as several
 // processes.
 import { spawn } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -8,7 +8,12 @@ import { build } from './build.mjs';
 import { installIfNeeded } from './install.mjs';
 import { root } from './projects.mjs';
 
-const CLUSTERS = new Set(['counter', 'parts', 'job-queue', 'config-store', 'notes']);
+const NODES = ['n1', 'n2', 'n3'];
+/** The arguments of each process of an example that has several. */
+const CLUSTERS = new Map([
+  ...['counter', 'parts', 'job-queue', 'config-store', 'notes'].map((name) => [name, NODES]),
+  ['orchestrator', [...NODES.map((id) => `node ${id}`), 'worker w1', 'worker w2', 'audit', 'submit 1000']],
+]);
 const folder = path.join(root, 'examples');
 
 const [name, ...exampleArgs] = process.argv.slice(2);
@@ -21,7 +26,8 @@ installIfNeeded();
 const status = build([folder]);
 if (status !== 0) process.exit(status);
 
-const runs = exampleArgs.length === 0 && CLUSTERS.has(name) ? [['n1'], ['n2'], ['n3']] : [exampleArgs];
+const runs =
+  exampleArgs.length === 0 && CLUSTERS.has(name) ? CLUSTERS.get(name).map((run) => run.split(' ')) : [exampleArgs];
 const program = path.join(folder, 'dist', `${name}.js`);
 const children = runs.map((args) =>
   spawn(process.execPath, ['--enable-source-maps', program, ...args], { stdio: 'inherit' }),
