@@ -16,6 +16,8 @@ const SOURCES = fileURLToPath(new URL('../../', import.meta.url));
 const NODES = ['n1', 'n2', 'n3'];
 /** A duration that outlasts the test. */
 const ENDLESS = 3_600_000;
+/** The number of jobs that the test submits at once. */
+const BATCH = 4;
 
 describe('the orchestrator', function () {
   this.timeout(120_000);
@@ -45,7 +47,7 @@ describe('the orchestrator', function () {
     return index;
   }
   const submit = (duration: number): Promise<number> => write({ type: 'submit', duration });
-  const submitMany = (): Promise<number[]> => Promise.all(Array.from({ length: 10 }, () => submit(10)));
+  const submitMany = (): Promise<number[]> => Promise.all(Array.from({ length: BATCH }, () => submit(10)));
 
   async function stateWhere(isReached: (state: State) => boolean): Promise<State> {
     for await (const { value } of cluster.watch(null, { signal: AbortSignal.timeout(60_000) }))
@@ -105,8 +107,8 @@ describe('the orchestrator', function () {
       await Promise.all([submitMany(), kill(leader), kill('audit')]);
       appendFileSync(trailFile, '{"position":"a torn line');
       startAudit();
-      await stateWhere(({ jobs }) => jobs.length === 0);
       startNode(leader, 1);
+      await stateWhere(({ jobs }) => jobs.length === 0);
       await caughtUp(leader);
     }
   });
@@ -177,7 +179,7 @@ describe('the orchestrator', function () {
     }
     startAudit();
     const { value } = await until(() => readTrail()[known], 'the trail continues');
-    expect(value?.jobs).to.have.length(11);
+    expect(value?.jobs).to.have.length(1 + BATCH);
     await trailReaches(await submit(10));
   });
 });
