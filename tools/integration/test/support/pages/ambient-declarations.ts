@@ -26,6 +26,8 @@ declare global {
 
   /** A store that refuses old tokens. */
   const store: { write(value: string, guard: { fence: number; signal: AbortSignal }): Promise<void> };
+  /** Work on the leader. */
+  function schedule(lead: { signal: AbortSignal; token: number }): Promise<void>;
   /** The database of a feed's consumer. */
   const copy: { total: number; position: string | undefined; save(total: number, position: string): Promise<void> };
   /** Methods of a service. */
