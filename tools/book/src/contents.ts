@@ -111,6 +111,7 @@ export const REFERENCE: Parts = {
   },
   Operations: {
     'docs/reference/health.md': 'Health',
+    'docs/reference/profiling.md': 'Profiles in production',
     'docs/reference/server.md': 'Servers',
     'docs/reference/chart.md': 'The Helm chart',
     'docs/reference/security.md': 'Security',
@@ -136,6 +137,7 @@ export const REFERENCE: Parts = {
     'docs/reference/install.md': 'Platforms and installers',
     'docs/reference/core.md': 'Hosts, groups and apps',
     'docs/reference/groups.md': 'Many groups',
+    'docs/reference/feeds.md': 'Feeds and watches',
     'docs/reference/durability.md': 'Storages and durability',
     'docs/reference/erasure.md': 'Erasing data',
     'docs/reference/transports.md': 'Transports',
