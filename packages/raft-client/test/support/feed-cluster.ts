@@ -65,7 +65,11 @@ export class FeedCluster extends MemoryCluster<SumNode, SumOptions> {
   /** Writes at the leader, whether or not the app refuses, and waits until all running nodes have applied that. */
   async write(...commands: number[]): Promise<void> {
     const group = groupOf(await this.leader());
-    await this.done(Promise.all(commands.map((command) => group.write(Buffer.from(String(command))))));
+    const results = await this.done(Promise.allSettled(commands.map((each) => group.write(Buffer.from(String(each))))));
+    // The app refuses exactly the negative commands.
+    for (const [at, result] of results.entries())
+      if (result.status === 'rejected' && !(commands[at]! < 0 && result.reason instanceof AppError))
+        throw result.reason;
     await this.settle();
   }
 

@@ -87,12 +87,16 @@ describe('the scan of snapshots', () => {
   });
 
   it('compares no builds of different versions, and finds the difference once they are equal', async () => {
-    const [, odd, other] = await deployed();
-    Object.assign(appOf(odd), { version: 2, sum: 50 });
+    const [leader, odd, other] = await deployed();
+    const deploy = async (node: SnapshotNode): Promise<void> => {
+      await restart(node, Object.assign(new App(), { version: 2 }));
+      await cluster.clock.advance(3000);
+    };
+    await deploy(odd);
+    appOf(odd).sum = 50;
     await write();
-    expect(alarms).to.deep.equal([]);
-    appOf(odd).version = 1;
-    await restart(other, new App());
+    expect([alarms, appOf(odd).views]).to.deep.equal([[], 1]);
+    for (const node of [other, leader]) await deploy(node);
     await write();
     expect(alarmed()).to.deep.equal([odd.id]);
   });
