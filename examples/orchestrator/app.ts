@@ -14,7 +14,7 @@ export type Command =
   | { type: 'assign' | 'finish'; job: number; worker: string }
   | ({ type: 'expire' } & Expiry<string>)
   | { type: 'cancel'; job: number }; // since version 2
-export const codec = jsonCodec<Command, void, null, State>();
+export const codec = jsonCodec<Command, unknown, null, State>();
 
 /** @param version stands for the build: a real app has a constant here, and its first build has no `cancel`. */
 export function createApp(version: number) {

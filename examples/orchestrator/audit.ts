@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { type RaftAppClient, RaftError } from 'lolraft';
 import type { Command, State } from './app.js';
 
-export async function audit(cluster: RaftAppClient<Command, void, null, State>, path: string): Promise<never> {
+export async function audit(cluster: RaftAppClient<Command, unknown, null, State>, path: string): Promise<never> {
   await mkdir(dirname(path), { recursive: true });
   await using file = await open(path, 'a+');
   const bytes = await file.readFile();

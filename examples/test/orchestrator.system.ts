@@ -28,7 +28,7 @@ describe('the orchestrator', function () {
   let folder: string;
   let trailFile: string;
   let example: Example;
-  let cluster: RaftAppClient<Command, void, null, State>;
+  let cluster: RaftAppClient<Command, unknown, null, State>;
 
   const portOf = (id: string): number => example.port(7001 + NODES.indexOf(id));
   const addressOf = (id: string): string => `ws://127.0.0.1:${portOf(id)}`;
@@ -38,7 +38,8 @@ describe('the orchestrator', function () {
   async function kill(name: string, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
     const child = processes.get(name) ?? expect.fail(`${name} was not started`);
     expect(child.exitCode, `${name} has ended by itself`).to.equal(null);
-    await Promise.all([once(child, 'exit'), child.kill(signal)]);
+    child.kill(signal);
+    await once(child, 'exit');
   }
 
   async function write(command: Command): Promise<number> {

@@ -18,11 +18,11 @@ function app() {
 const codeOf = (next: Promise<unknown>): Promise<unknown> => next.catch((error: unknown) => (error as RaftError).code);
 
 describe('follow and watch', () => {
-  for (const { name, secure, node: nodeTransport, client: clientTransport } of TRANSPORTS)
-    it(`need the roles admin and read, and serve each group, over ${name}`, async () => {
+  for (const kind of TRANSPORTS)
+    it(`need the roles admin and read, and serve each group, over ${kind.name}`, async () => {
       await using cluster = new LocalCluster();
       const listen = `127.0.0.1:${await freePort()}`;
-      const endpoints = [`${secure}://${listen}`];
+      const endpoints = [`${kind.secure}://${listen}`];
       const authority = new Authority('cluster');
       const tls = { ...authority.issue('n1'), ca: authority.cert };
       const [admin, writer, reader] = [
@@ -34,17 +34,17 @@ describe('follow and watch', () => {
       const node = cluster.adopt(
         await start({
           ...cluster.options('n1'),
-          members: { n1: `${secure}://${listen}` },
+          members: { n1: `${kind.secure}://${listen}` },
           cluster: 'feeds',
           app,
           groups: ['other'],
           credential: admin.token,
-          transport: () => nodeTransport({ listen, tls, access }),
-          clientTransport: clientTransport(tls),
+          transport: () => kind.node({ listen, tls, access }),
+          clientTransport: kind.client(tls),
         }),
       );
       const connect = ({ token: credential }: typeof admin) => {
-        const transport = clientTransport({ ca: authority.cert });
+        const transport = kind.client({ ca: authority.cert });
         return new RaftAppClient(new RaftClient({ transport, endpoints, credential }), codec);
       };
       await using asAdmin = connect(admin);

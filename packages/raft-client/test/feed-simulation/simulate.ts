@@ -188,9 +188,9 @@ class FeedRun {
     const feed = node.group(0)?.follow(options);
     if (process === undefined || serving === undefined || feed === undefined) return;
     while (process.alive) {
-      const { promise, resolve, reject } = Promise.withResolvers<FeedItem | void>();
-      const stopListening = serving.onEnd(() => resolve());
-      process.input(() => void feed.next().then(({ value }) => resolve(value), reject));
+      const { promise, resolve, reject } = Promise.withResolvers<FeedItem | undefined>();
+      const stopListening = serving.onEnd(() => resolve(undefined));
+      process.input(() => void feed.next().then((next) => resolve(next.done ? undefined : next.value), reject));
       const item = await promise.finally(stopListening);
       if (item === undefined) return;
       yield item;

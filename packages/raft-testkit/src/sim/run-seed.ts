@@ -54,6 +54,11 @@ export type SeedOptions = RunOptions & (AppUnderTest | { readonly app?: undefine
 
 const RUN_OPTIONS = { onLine: true, nodes: true, onCluster: true } as const;
 
+/** Whether either option is given. `AppRun` refuses one without the other. */
+function hasApp(options: Partial<Record<keyof AppUnderTest, unknown>>): options is AppUnderTest {
+  return options.app !== undefined || options.clients !== undefined;
+}
+
 /**
  * One run: a cluster, load and faults, all drawn from the seed; then all faults end, and the cluster must recover; then
  * the clients' histories are checked. The same seed gives the same run.
@@ -63,8 +68,7 @@ const RUN_OPTIONS = { onLine: true, nodes: true, onCluster: true } as const;
 export async function runSeed(seed: number, options: SeedOptions = {}): Promise<SeedResult> {
   warnOfUnknownOptions('runSeed', options, { ...RUN_OPTIONS, app: true, clients: true });
   const random = new SimRandom(seed);
-  if (options.app === undefined && options.clients === undefined)
-    return run({ seed, scenario: drawScenario(random, options.nodes) }, options);
+  if (!hasApp(options)) return run({ seed, scenario: drawScenario(random, options.nodes) }, options);
   const appRun = new AppRun(options);
   const scenario = drawAppScenario(random, appRun.makesSnapshots, options.nodes);
   const result = await run({ seed, scenario }, options, appRun);

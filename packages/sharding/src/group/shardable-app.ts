@@ -132,11 +132,14 @@ export function partedApp<C, R, Q, A>(
     app.validate?.(command, info);
   };
   const typed = wrapApp<typeof app, TypedApp<C, R, Q, A>>('partedApp', app, TYPED_APP_RULES);
+  const coded = {
+    ...typedApp(
+      { ...typed, apply, validate, query: (query) => app.query(query), install: (from) => app.install(from) },
+      codec,
+    ),
+  };
   // A shard marks no refusals: its clients look into the bytes, to find the group of a key that has moved.
-  const { isRefusal: _, ...coded } = typedApp(
-    { ...typed, apply, validate, query: (query) => app.query(query), install: (from) => app.install(from) },
-    codec,
-  );
+  delete coded.isRefusal;
   return {
     ...coded,
     ...wrapApp<typeof app, KeyTransfer>('partedApp', app, {

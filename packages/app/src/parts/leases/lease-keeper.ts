@@ -140,7 +140,9 @@ export class LeaseKeeper<Id> {
       notLeader,
       terms: (id) => leases.terms(id),
       ids: () => leases.ids(),
-      expire: async (expiry) => void (await leases.expire(expiry)),
+      async expire(expiry) {
+        await leases.expire(expiry);
+      },
     };
     const keeper = new LeaseKeeper(deps, options);
     keeper.#searches = true;

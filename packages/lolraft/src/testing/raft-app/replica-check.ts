@@ -98,7 +98,8 @@ export class ReplicaCheck {
    */
   async compare(replicas: readonly Replica[], query: Uint8Array | undefined): Promise<void> {
     const [last, commands] = [this.#last, this.#pending.splice(0)];
-    const { build } = replicas.find((each) => each.build === this.#restored?.build) ?? (replicas[0] as Replica);
+    const first = replicas[0] as Replica;
+    const { build } = replicas.find((each) => each.build === this.#restored?.build) ?? first;
     const hasChanged = commands.length > 0 || this.#restored?.build !== build;
     const when = last === undefined ? 'at the start' : `after ${describe(last)}`;
     const valuesOf = (all: readonly Replica[]): Promise<[Value[][], Value[]]> =>

@@ -366,7 +366,10 @@ export class Comparison {
     const { divergence } = this;
     if (at <= divergence.acceptedTo || this.isDisputed || divergence.finding !== undefined) return;
     const first = digests[0] as Digest;
-    if (isOfSnapshot(first)) return this.snapshotScan.compare(first, report);
+    if (isOfSnapshot(first)) {
+      this.snapshotScan.compare(first, report);
+      return;
+    }
     const reportOf = (own: Digest): Digest | undefined => report.digests.findLast((each) => areComparable(each, own));
     const isReplay = at <= this.#stored.lastReport;
     const isState = first.kind === 'state';

@@ -9,7 +9,7 @@ export class FeedWaiters {
 
   /** Resolves at the next `notify`, after this time, or when the signal aborts. */
   async wait(clock: Clock, milliseconds: number, signal: AbortSignal): Promise<void> {
-    const { promise, resolve } = Promise.withResolvers<void>();
+    const { promise, resolve }: PromiseWithResolvers<void> = Promise.withResolvers();
     this.#waiting.add(resolve);
     await waitAtMost(clock, promise, milliseconds, signal);
     this.#waiting.delete(resolve);

@@ -79,9 +79,11 @@ function readPage(reader: ReplicaReader, after: number): Promise<FeedItem[]> {
 async function withLog<T>(reader: ReplicaReader, index: number, read: (outcomes: Outcomes) => Promise<T>): Promise<T> {
   const { applier, clock, comparison, consensus, host } = reader.driver;
   const deadline = clock.now() + host.limits.readTimeout;
-  for (reader.check(); applier.held || comparison.isVerifying; reader.check()) {
+  reader.check();
+  while (applier.held || comparison.isVerifying) {
     if (clock.now() >= deadline) throw new UnavailableError('this node is loading its state', 'not_applied');
     await waitFor(clock, RETRY_DELAY, reader.signal);
+    reader.check();
   }
   const { outcomes } = applier;
   outcomes.compacted(consensus.state.log.baseIndex);

@@ -193,8 +193,8 @@ export const COMPARISON: readonly Mutant[] = [
     'unequal-snapshots-stop-a-replica',
     RULE,
     'node/comparison/comparison',
-    'if (isOfSnapshot(first)) return',
-    'if (isOfSnapshot(first) && !this.#mayStop) return',
+    'if (isOfSnapshot(first)) {',
+    'if (isOfSnapshot(first) && !this.#mayStop) {',
   ),
   core('the-only-right-replica-is-removed', RULE, 'node/group/keep-state', "['remove', ", '['),
 ];
