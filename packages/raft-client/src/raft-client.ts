@@ -31,7 +31,7 @@ import {
   CALLER_OPTIONS,
   ClosedError,
   copyRequest,
-  FOLLOW_OPTIONS,
+  checkFollowOptions,
   forwarded,
   groupId,
   READ_OPTIONS,
@@ -441,12 +441,12 @@ export class RaftClient implements AsyncDisposable {
 
   /**
    * Yields each command that the app has got after the position `after`, once and in order, and then waits for more.
-   * It continues through failovers. It needs the role `admin`.
+   * It continues through failovers and outages. It needs the role `admin`.
    * @throws {RaftError} from the loop: `PositionGoneError` if no node has the position, `ForeignPositionError`, or the
-   * last error if no node has served the feed for the client's `timeout`.
+   * last error if the client has never reached its cluster, and does not within its `timeout`.
    */
   follow(options: FollowOptions = {}): Feed<FeedItem> {
-    warnOfUnknownOptions('RaftClient.follow', options, FOLLOW_OPTIONS);
+    checkFollowOptions('RaftClient.follow', options);
     return follow(this.#feedDeps, options);
   }
 
@@ -465,6 +465,7 @@ export class RaftClient implements AsyncDisposable {
       options: this.#options,
       services: this.#services,
       addresses: () => this.addresses,
+      hasFoundCluster: () => this.#search.hasFoundCluster,
       isClosed: () => (this.#parent ?? this).#closing !== undefined,
     };
   }

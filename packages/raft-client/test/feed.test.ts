@@ -4,6 +4,7 @@ import {
   changeSnapshot,
   type FeedItem,
   ForeignPositionError,
+  InvalidArgumentError,
   type NodeId,
   PositionGoneError,
   RESTORE_GAP,
@@ -11,6 +12,7 @@ import {
 import { waitFor } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
+import { RaftAppClient } from '../src/index.js';
 import { FeedCluster, groupOf, type SumApp, sumApp, type SumNode, type SumOptions } from './support/feed-cluster.js';
 
 const NEGATIVE = { appCode: 'NEGATIVE', outcome: 'not_applied' };
@@ -164,18 +166,46 @@ describe('feeds and watches', () => {
       expect([now.value, (await cluster.next(client.follow({ after: now.position }))).command]).to.deep.equal([3, 4]);
     });
 
-    it('fails if a compaction overtakes a slow consumer, and skips nothing', async () => {
-      const cluster = await start(1, () => ({ compaction: { trailingEntries: 10 } }));
+    /** A feed that has read its first page, and then stands still during a compaction. */
+    async function overtaken(fetchingBytes: number, compact: (node: SumNode) => Promise<unknown>) {
+      const cluster = await start(1, () => ({ compaction: { trailingEntries: 10, fetchingBytes } }));
       const node = cluster.node('n1');
-      await cluster.write(...Array.from({ length: 1000 }, (_, i) => i));
+      await cluster.write(0);
       const feed = node.follow();
-      const seen = [(await cluster.next(feed)).command];
+      await cluster.next(feed);
+      await cluster.write(...Array.from({ length: 100 }, (_, i) => i));
+      await cluster.done(compact(node));
+      return { cluster, node, feed };
+    }
+
+    it('keeps the log for a slow consumer, until that leaves', async () => {
+      const { cluster, node, feed } = await overtaken(1e6, (each) => each.takeSnapshot());
+      const items = await cluster.take(feed, 100);
+      expect(commandsOf(items)).to.deep.equal([...items.keys()]);
+      await cluster.write(...Array.from({ length: 100 }, () => 1));
+      await cluster.done(feed.return());
       await cluster.done(node.takeSnapshot());
-      const rest = async (): Promise<void> => {
-        for await (const { command } of feed) seen.push(command);
-      };
-      expect(await cluster.fails(rest())).to.be.instanceOf(PositionGoneError);
-      expect(seen).to.deep.equal([...seen.keys()]);
+      expect(await cluster.codeOf(node.follow({ after: items.at(-1)?.position }))).to.equal('POSITION_GONE');
+    });
+
+    for (const [what, fetchingBytes, compact] of [
+      ['is too far behind', 100, (node: SumNode) => node.takeSnapshot()],
+      ['would hold back an erasure', 1e6, (node: SumNode) => groupOf(node).compact()],
+    ] as const)
+      it(`fails if a slow consumer ${what}, and skips nothing`, async () => {
+        const { cluster, feed } = await overtaken(fetchingBytes, compact);
+        expect(await cluster.fails(feed.next())).to.be.instanceOf(PositionGoneError);
+      });
+
+    it('names the position of a command that the codec cannot decode', async () => {
+      const cluster = await start(1);
+      await cluster.write(1, 2);
+      const { codec } = sumApp();
+      const command = { ...codec.command, decode: () => expect.fail('no such command') };
+      const client = new RaftAppClient(cluster.client().client, { ...codec, command });
+      const { position } = await cluster.next(cluster.client().follow());
+      const error = await cluster.fails(client.follow().next());
+      expect(error).to.include({ code: 'PROTOCOL' }).and.to.have.property('message').that.includes(position);
     });
 
     it('keeps the position of an idle consumer if no command was compacted', async () => {
@@ -266,6 +296,9 @@ describe('feeds and watches', () => {
       const closed = await start(1, () => ({ app: { ...sumApp(), hasPrivateLog: true } }));
       for (const source of [open.node('n1'), open.client()])
         expect(await open.codeOf(source.follow({ after: '12' }))).to.equal('INVALID_ARGUMENT');
+      for (const source of [open.node('n1'), open.client()])
+        for (const options of ['12', null, { from: '12' }])
+          expect(() => source.follow(options as never)).to.throw(InvalidArgumentError, /after/);
       for (const source of [closed.node('n1'), closed.client()])
         for (const feed of [source.follow(), source.watch(null)])
           expect(await closed.codeOf(feed)).to.equal('INVALID_ARGUMENT');
@@ -301,6 +334,27 @@ describe('feeds and watches', () => {
       expect((await next).value).to.equal(2);
     });
 
+    it('delays no write for a slow query, and lets no feed continue from its result', async () => {
+      let [queries, beforeQuery] = [0, (): Promise<unknown> => Promise.resolve()];
+      const cluster = await start(1, () => ({ app: sumApp(() => beforeQuery()) }));
+      const node = cluster.node('n1');
+      const feed = node.watch(null);
+      // Each run ends only after a command was applied.
+      beforeQuery = () => Promise.all([node.write(1), queries++ === 0 ? waitFor(cluster.clock, 200) : undefined]);
+      const results = [await cluster.next(feed), await cluster.next(feed), await cluster.next(node.watch(null))];
+      expect(queries).to.equal(4);
+      for (const source of [node, cluster.client()])
+        for (const { position } of results)
+          expect(await cluster.codeOf(source.follow({ after: position }))).to.equal('POSITION_GONE');
+    });
+
+    it('fails like a read if the query throws', async () => {
+      let queries = 0;
+      const cluster = await start(1, () => ({ app: sumApp(() => Promise.reject(new Error(`query ${++queries}`))) }));
+      expect(await cluster.codeOf(cluster.client().watch(null))).to.equal('APP_FAILED');
+      expect(queries).to.equal(2);
+    });
+
     it('gives the exact position of a query that reads its state late', async () => {
       let beforeQuery = (): Promise<unknown> => Promise.resolve();
       const cluster = await start(1, () => ({ app: sumApp(() => beforeQuery()) }));
@@ -317,24 +371,50 @@ describe('feeds and watches', () => {
     });
   });
 
-  it('fail on a node that is cut off, or has stopped', async () => {
+  it('wait through an outage, and fail on a node that has stopped', async () => {
     const cluster = await start(3);
     await cluster.write(1);
-    const leader = await cluster.leader();
-    const [follower] = cluster.others(leader) as [SumNode];
-    for (const [node, code, harm] of [
-      [leader, 'UNAVAILABLE', () => cluster.isolate(leader)],
-      [follower, 'CLOSED', () => cluster.stop(follower.id)],
-    ] as const) {
-      const feeds = [node.follow(), node.watch(null)];
-      for (const feed of feeds) await cluster.next<unknown>(feed);
-      const codes = Promise.all(feeds.map((feed) => cluster.codeOf(feed)));
-      await harm();
-      expect(await codes).to.deep.equal([code, code]);
-    }
+    const node = await cluster.leader();
+    const client = cluster.client();
+    const feeds = [node.follow(), client.follow()];
+    const watches = [node.watch(null), client.watch(null)];
+    for (const feed of [...feeds, ...watches]) await cluster.next<unknown>(feed);
+    const others = cluster.others(node).map(({ id }) => id);
+    await cluster.stop(...others);
+    const commands = Promise.all(feeds.map(async (feed) => (await feed.next()).value?.command));
+    const values = Promise.all([...watches, client.watch(null)].map(async (feed) => (await feed.next()).value?.value));
+    await cluster.done(waitFor(cluster.clock, 45_000), 'the outage', 60_000);
+    await cluster.start(others);
+    await cluster.write(2);
+    expect(await cluster.done(commands)).to.deep.equal([2, 2]);
+    expect((await cluster.done(values)).slice(0, 2)).to.deep.equal([3, 3]);
+    const codes = Promise.all([feeds[0]!, watches[0]!].map((feed) => cluster.codeOf(feed)));
+    await cluster.stop(node.id);
+    expect(await codes).to.deep.equal(['CLOSED', 'CLOSED']);
   });
 
-  it('end when the consumer leaves or aborts, the client closes, or the cluster is gone', async () => {
+  it('fail for a group that does not exist', async () => {
+    const cluster = await start(1);
+    const client = cluster.client();
+    await cluster.done(client.read(null));
+    expect(await cluster.codeOf(client.group('other').follow())).to.equal('GROUP_NOT_FOUND');
+  });
+
+  it('get their news less often if they are many', async () => {
+    let queries = 0;
+    const cluster = await start(1, () => ({ app: sumApp(() => Promise.resolve(queries++)) }));
+    const node = cluster.node('n1');
+    const loops = Array.from({ length: 200 }, async () => {
+      for await (const { value } of node.watch(null)) if (value === 20) break;
+    });
+    const begun = cluster.clock.now();
+    for (let i = 0; i < 20; i++) await cluster.done(Promise.all([node.write(1), waitFor(cluster.clock, 10)]));
+    await cluster.done(Promise.all(loops));
+    // The first result may need two runs. Then 200 watches run once in 100 ms.
+    expect(queries).to.be.at.most(200 * (3 + (cluster.clock.now() - begun) / 100));
+  });
+
+  it('end when the consumer leaves or aborts, the client closes, or has never reached a node', async () => {
     const cluster = await start(1);
     await cluster.write(1);
     const waiting = async (source: Pick<SumNode, 'follow' | 'watch'>, signal?: AbortSignal) => {
@@ -358,7 +438,8 @@ describe('feeds and watches', () => {
       expect(await codesAfter(source, () => stop.abort(), stop.signal)).to.deep.equal(['ABORTED', 'ABORTED']);
     }
     expect(await codesAfter(client, () => client.close())).to.deep.equal(['CLOSED', 'CLOSED']);
-    for (const code of await codesAfter(cluster.client(), () => cluster.stopAll()))
-      expect(code).to.be.oneOf(['UNAVAILABLE', 'DEADLINE_EXCEEDED']);
+    await cluster.stopAll();
+    for (const feed of [cluster.client().follow(), cluster.client().watch(null)])
+      expect(await cluster.codeOf(feed)).to.be.oneOf(['UNAVAILABLE', 'DEADLINE_EXCEEDED']);
   });
 });

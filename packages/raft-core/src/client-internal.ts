@@ -91,7 +91,7 @@ export { wrapApp } from './node/app/wrap-app.js';
 export {
   decodeCommands,
   decodeResults,
-  FOLLOW_OPTIONS,
+  checkFollowOptions,
   isSameValue,
   itemsOf,
   WATCH_OPTIONS,

@@ -120,6 +120,7 @@ const KVS_APP_OPTIONS = {
 
 /** The key-value store as the app of a Raft group. */
 export class KvsApp implements RaftApp {
+  readonly hasPrivateLog = true;
   /** Change `format` if a response, or the encoding of a state, changes by a single byte. */
   readonly comparison: AppComparison = {
     format: 'kvs 2',

@@ -39,6 +39,7 @@ export interface LockAppOptions {
 
 /** The lock service's state machine as the app of a Raft group. */
 export class LockApp implements RaftApp {
+  readonly hasPrivateLog = true;
   /** Change `format` if a result, or the encoding of a state, changes by a single byte. */
   readonly comparison: AppComparison = {
     format: 'lock 1',

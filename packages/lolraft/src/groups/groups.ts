@@ -145,8 +145,9 @@ export class Groups {
     const deleted = await reservations.deleted();
     const describe = (id: GroupId): string => {
       if (deleted.has(id)) return 'deleted';
-      const voters = host.groups.get(id)?.configuration.voters.map((voter) => voter.id);
-      return voters?.join() ?? (host.removedReplica(id) === undefined ? '' : 'removed');
+      const configuration = host.groups.get(id)?.configuration;
+      if (configuration === undefined) return host.removedReplica(id) === undefined ? '' : 'removed';
+      return `${configuration.voters.map((voter) => voter.id).join()} ${configuration.appVersion ?? 0}`;
     };
     return new Map((await reservations.names()).map((id) => [id, describe(id)]));
   }

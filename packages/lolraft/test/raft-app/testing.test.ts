@@ -78,6 +78,12 @@ describe('testCluster of a RaftApp', () => {
     await feed.return();
   });
 
+  it('fails if the work on the leader throws', async () => {
+    await using cluster = await testCluster(build(), OPTIONS);
+    cluster.lead(() => Promise.reject(new Error('no such queue')));
+    expect(await fault(cluster.advance('1s'), 'NODE_FAILED')).to.include('no such queue');
+  });
+
   it('moves log time by advance, and a little by each write', async () => {
     await using cluster = await testCluster(
       build((_, { time }) => time),

@@ -60,6 +60,32 @@ describe('the version of a RaftApp', function () {
     expect((await node.write('d')).value).to.equal('a@1 b@1 c@2 d@2 ');
   });
 
+  it('of a further group reaches the archive after a raise', async () => {
+    await using cluster = new LocalCluster<RaftAppNode<string, string>>();
+    const archive = new FsArchive(cluster.path('archive'));
+    const node = cluster.adopt(
+      await start({
+        ...cluster.options('n1'),
+        cluster: 'versions',
+        app: ({ group }) => versioned(group === 'main' ? 1 : 2)(),
+        groups: ['eu'],
+        backup: { to: archive, logInterval: 20 },
+      }),
+    );
+    async function backupsOf(group: string): Promise<number> {
+      let count = 0;
+      for await (const name of archive.list('groups/')) if (name.includes(`/${group}/`)) count++;
+      return count;
+    }
+    await until(async () => (await backupsOf('eu')) > 0, 'the first backup');
+    // Meanwhile the time passes in which a new group is saved once more.
+    await node.createGroup('us');
+    await until(async () => (await backupsOf('us')) > 0, 'the backup of another group');
+    const before = await backupsOf('eu');
+    await node.group('eu').raiseAppVersion(2);
+    await until(async () => (await backupsOf('eu')) > before, 'another backup');
+  });
+
   it('goes from main to further groups', async () => {
     await using cluster = new LocalCluster<RaftAppNode<string, string>>();
     const run = async (version: number) =>

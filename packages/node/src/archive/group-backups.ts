@@ -3,7 +3,7 @@
  *
  * 1. A group is listed (`group-lister.ts`) before its first backup. That follows one `logInterval` after it is noticed.
  *    A slow creation may use up that time, so a group that changes in the next `logInterval` is saved once more, which
- *    covers its first writes. It is saved again on the schedule, and after a change of its voters.
+ *    covers its first writes. It is saved again on the schedule, and after a change of its voters or app version.
  * 2. A group that fails or is lost is reported, keeps its backups, and stops no other.
  * 3. A backup is deleted only after a newer one was read back, or once the retention has passed since the group ended.
  *    As for `main`, the leader first looks for the parts of a clone (`foreign-check.ts`).

@@ -29,7 +29,7 @@ import type { LogUpload } from './log-upload.js';
 export interface GroupSource {
   /** Undefined while the node starts. */
   client(): RaftClient | undefined;
-  /** All used names, each with `deleted`, `removed`, the voters of this node's replica, or an empty text. */
+  /** All used names, each with `deleted`, `removed`, the voters and app version of this node's replica, or ''. */
   names(): Promise<ReadonlyMap<GroupId, string>>;
 }
 

@@ -2,7 +2,8 @@
 //
 // 1. A stream that breaks begins again at the leader: a feed after its last position, a watch with a new result.
 // 2. If a node lacks the position, or is of a release without feeds, the others are asked.
-// 3. The client gives up if no node has served it for its `timeout`.
+// 3. An outage ends no stream. The client gives up after its `timeout` only if it has never found its cluster,
+//    because its endpoints may be wrong, or if the nodes that respond all fail the request.
 import type { Feed, FeedItem, FollowOptions, RaftError, WatchedResult, WatchQueryOptions } from '@lolraft/raft-core';
 import {
   AbortedError,
@@ -24,13 +25,14 @@ import {
 } from '@lolraft/raft-core/client/internal';
 import { asRaftError } from '../connections/link.js';
 import type { CheckedOptions } from '../options.js';
-import { decide } from './retry.js';
+import { decide, isNodeFailure } from './retry.js';
 import type { ServiceCalls } from './service-calls.js';
 
 export interface FeedDeps {
   readonly options: Pick<CheckedOptions, 'clock' | 'backoff' | 'timeout' | 'group'>;
   readonly services: ServiceCalls;
   readonly addresses: () => readonly string[];
+  readonly hasFoundCluster: () => boolean;
   readonly isClosed: () => boolean;
 }
 
@@ -112,9 +114,10 @@ async function* resume(
     if (deps.isClosed()) throw new ClosedError('the client');
     if (isServed) [search, failures, deadline] = [undefined, 0, clock.now() + timeout];
     const isLacking = error.code === 'POSITION_GONE' || error.code === 'METHOD_NOT_FOUND';
-    const isFinal = decide(error, true) === 'fail';
+    const isFinal = decide(error, true) === 'fail' || (error.code === 'APP_FAILED' && !isServed);
     if (search === undefined) {
       if (isLacking) [search, deadline] = [{ error, left: [...deps.addresses()] }, clock.now() + timeout];
+      else if (!isFinal && !isNodeFailure(error) && deps.hasFoundCluster()) deadline = clock.now() + timeout;
       else if (isFinal || clock.now() >= deadline) throw error;
     } else if (node !== undefined && !isFinal && error.code !== 'GROUP_NOT_FOUND' && clock.now() < deadline)
       search.left.push(node);

@@ -176,6 +176,7 @@ export class ServiceCalls {
     const end = caller.timeout === undefined ? Infinity : clock.now() + caller.timeout;
     const beginBy = Math.min(end, clock.now() + timeout);
     const method = { type: 'invoke', service: request.service, method: request.method } as const;
+    let appFailedAt: string | undefined;
     for (let failures = 1; ; failures++) {
       const link = await this.#link(node, leader ? method : undefined, { ...caller, timeout: beginBy - clock.now() });
       let hasBegun = false;
@@ -195,6 +196,9 @@ export class ServiceCalls {
         if (needsLeader && decision === 'elsewhere') this.#onWrongNode(link, method, error);
         if (outgoing?.hasBegun === true) throw error;
         if (hasBegun || node !== undefined || decision === 'fail') throw error;
+        // An app that fails twice on the same node would fail again.
+        if (error.code === 'APP_FAILED' && appFailedAt === link.address) throw error;
+        if (error.code === 'APP_FAILED') appFailedAt = link.address;
         const delay = backoff(this.#options.backoff, failures, () => clock.random());
         if (clock.now() + delay >= beginBy) throw error;
         await this.#pause(delay, caller.signal);

@@ -288,6 +288,11 @@ export class LeaderSearch {
     });
   }
 
+  /** Whether a node has ever told its status. */
+  get hasFoundCluster(): boolean {
+    return this.#cluster !== undefined;
+  }
+
   /** Processes a node's status. Returns the leader's address if the node names another node as the leader. */
   #learn(link: Link, status: NodeStatus): string | undefined {
     this.#cluster ??= { id: status.clusterId, address: link.address };

@@ -26,6 +26,8 @@ export interface Trailing {
   readonly fetchingBytes: number;
   /** @internal A checkpoint also retains this multiple of that snapshot's size. */
   readonly growth?: number;
+  /** @internal The indexes that open feeds have read. The entries after each are retained up to `fetchingBytes`. */
+  readonly followed?: readonly number[];
   /** @internal The running export, with its estimated size. The entries after it are retained likewise. */
   readonly exporting?: { readonly index: number; readonly size: number } | undefined;
 }

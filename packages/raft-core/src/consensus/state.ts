@@ -285,6 +285,8 @@ export class ConsensusState {
   proposedRecord: Configuration | undefined;
   /** @internal The highest `PreVoteReply.clusterVersion` so far. */
   versionOfPeers = 0;
+  /** @internal The lowest `PreVoteReply.appVersion` so far. */
+  appVersionOfPeers = Infinity;
   /** The self-vote counts once this write is durable (rule 1, 2). */
   ownVoteAfter: number | undefined;
 

@@ -7,8 +7,8 @@
 // 4. A build below it stops when it learns that the raise is committed, or is offered such a snapshot. Before that, it
 //    follows and votes, because another leader may overwrite the raise. It stops instead of standing for election,
 //    because as leader it would commit the raise.
-// 5. A new cluster begins at the version that its first leader states. A further group gets at most that of `main`. A
-//    restored group keeps that of its backup.
+// 5. A new cluster begins at the lowest version that its first leader or one of its pre-voters states, so a majority
+//    can run it. A further group gets at most that of `main`. A restored group keeps that of its backup.
 import type { Configuration } from './configuration.js';
 import { InvalidArgumentError, UnknownEntryError } from './errors.js';
 

@@ -51,6 +51,8 @@ export interface PreVoteReply {
   readonly standing?: Seat;
   /** The version of the sender's cluster, if its host knows one and the group has not begun. */
   readonly clusterVersion?: number;
+  /** The version that the sender's app states, if that is above 0. */
+  readonly appVersion?: number;
 }
 
 /** Raft §5.2. `transfer` marks an election requested by the leader, which bypasses stickiness (thesis §3.10). */

@@ -1542,6 +1542,9 @@ export namespace lol {
             /** The version of the sender's cluster, if its host knows one and the group has not begun. The group inherits it. */
             clusterVersion: number;
 
+            /** The version that the sender's app states. A new group begins at no higher one. */
+            appVersion: number;
+
             /**
              * Encodes the specified PreVoteReply message. Does not implicitly {@link lol.v1.PreVoteReply.verify|verify} messages.
              * @param message PreVoteReply message or plain object to encode
@@ -1577,6 +1580,9 @@ export namespace lol {
 
                 /** The version of the sender's cluster, if its host knows one and the group has not begun. The group inherits it. */
                 clusterVersion?: (number|null);
+
+                /** The version that the sender's app states. A new group begins at no higher one. */
+                appVersion?: (number|null);
 
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];

@@ -666,6 +666,7 @@ class lol_v1_PreVoteReply {
     this.granted = false;
     this.standing = 0;
     this.clusterVersion = 0;
+    this.appVersion = 0;
     if (properties) $assign(this, properties);
   }
   static encode(m, w = $Writer.create(), depth = 0) {
@@ -675,6 +676,7 @@ class lol_v1_PreVoteReply {
     if ((v = m.granted) != null && v !== false) w.uint32(16).bool(v);
     if ((v = m.standing) != null && v !== 0) w.uint32(168).int32(v);
     if ((v = m.clusterVersion) != null && v !== 0) w.uint32(176).uint32(v);
+    if ((v = m.appVersion) != null && v !== 0) w.uint32(184).uint32(v);
     return w;
   }
   static decode(r, length, depth = 0, before) {
@@ -687,6 +689,7 @@ class lol_v1_PreVoteReply {
         case 16: m.granted = r.bool(); break;
         case 168: m.standing = r.int32(); break;
         case 176: m.clusterVersion = r.uint32(); break;
+        case 184: m.appVersion = r.uint32(); break;
         default: r.skipType(tag & 7, depth, tag >>> 3);
       }
     }

@@ -96,13 +96,14 @@ function decodeBody(m: proto.PeerMessage): PeerMessage {
     return { type: 'preVoteRequest', term: checkedTerm(term), lastIndex, lastTerm, ...stores };
   }
   if (m.preVoteReply) {
-    const { term, granted, standing, clusterVersion } = scalars(m.preVoteReply);
+    const { term, granted, standing, clusterVersion, appVersion } = scalars(m.preVoteReply);
     return {
       type: 'preVoteReply',
       term: granted ? checkedTerm(term) : term,
       granted,
       ...seatField('standing', standing),
       ...(clusterVersion > 0 && { clusterVersion }),
+      ...(appVersion > 0 && { appVersion }),
     };
   }
   if (m.voteRequest) {

@@ -54,8 +54,8 @@ function toProto({ group, message }: PeerEnvelope): proto.PeerMessage.$Propertie
       return { group, preVoteRequest: { term, lastIndex, lastTerm, ...seatInfo, bindsOtherStore } };
     }
     case 'preVoteReply': {
-      const { term, granted, standing, clusterVersion = 0 } = message;
-      return { group, preVoteReply: { term, granted, standing: seatToProto(standing), clusterVersion } };
+      const { term, granted, standing, clusterVersion = 0, appVersion = 0 } = message;
+      return { group, preVoteReply: { term, granted, standing: seatToProto(standing), clusterVersion, appVersion } };
     }
     case 'voteRequest': {
       const { term, lastIndex, lastTerm, transfer, seat, standing } = message;

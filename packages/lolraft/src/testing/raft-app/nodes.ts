@@ -33,6 +33,7 @@ export class RaftAppNodes extends NodeSet<Replica> {
   #queue: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | undefined;
   #fault: unknown;
+  #failedWork: AppTestError | undefined;
 
   /** @param timeout real milliseconds for each step. */
   constructor(build: Build, timeout: number, loop = new EventLoop()) {
@@ -45,6 +46,11 @@ export class RaftAppNodes extends NodeSet<Replica> {
   eachNode(setUp: SetUp): void {
     for (const { raft } of this.running.values()) setUp(raft);
     this.#setUps.push(setUp);
+  }
+
+  workFailed(cause: unknown): void {
+    const message = `the work on the leader has failed: ${errorMessage(cause)}`;
+    this.#failedWork ??= new AppTestError('NODE_FAILED', message, { cause });
   }
 
   /** Resolves once a caller has let the clock run for so long. */
@@ -75,6 +81,7 @@ export class RaftAppNodes extends NodeSet<Replica> {
         const message = `the app cannot make or install a snapshot, or go on from one: ${errorMessage(cause)}`;
         throw new AppTestError('NODE_FAILED', message, { cause });
       });
+      if (this.#failedWork !== undefined) throw this.#failedWork;
     });
   }
 

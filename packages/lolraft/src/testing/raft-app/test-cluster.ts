@@ -119,9 +119,12 @@ export class RaftAppTestCluster<C = Uint8Array, R = Uint8Array, Q = C, A = R> ex
     this.#nodes.eachNode(setUp as (node: RaftNode<unknown, unknown>) => void);
   }
 
-  /** Gives each node this work, as `lead` of a node does. */
+  /** Gives each node this work, as `lead` of a node does. If it fails in its term, the next call rejects. */
   lead(work: (lead: Lead) => unknown): void {
-    this.eachNode((node) => node.lead(work));
+    this.eachNode((node) => {
+      node.host.events.on('leadFailed', ({ error }) => this.#nodes.workFailed(error));
+      node.lead(work);
+    });
   }
 
   /** Moves the clock of the nodes, which gives commands their `time`. The timers that fall due run in order. */

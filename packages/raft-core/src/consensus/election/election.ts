@@ -20,7 +20,7 @@ import { awaitsRestoredState } from './first-entries.js';
 import { isImpostor, ownSeat, peerSeat } from '../identity/seats.js';
 import { isVoter, tally } from '../quorum.js';
 import { comesFirst, isLeaderless, scheduleStartupElection, recordLeaderlessPeer } from './restart.js';
-import { versionForCandidate } from '../membership/raise.js';
+import { versionsForCandidate } from '../membership/raise.js';
 import { VOTES, type ConsensusState } from '../state.js';
 
 /** Handles contact from the leader of this term. A quiescent follower of that leader stays quiescent. */
@@ -249,7 +249,7 @@ export function onPreVoteRequest(s: ConsensusState, from: NodeId, m: PreVoteRequ
   // Older builds close the connection at a refusal in term 0.
   if (!granted && s.term === 0) return;
   const term = granted ? m.term : s.term;
-  s.send(from, { type: 'preVoteReply', term, granted, ...standingFor(s, m), ...versionForCandidate(s) });
+  s.send(from, { type: 'preVoteReply', term, granted, ...standingFor(s, m), ...versionsForCandidate(s) });
   if (granted) yieldToRival(s, from, m);
   else campaignInstead(s, from, m);
 }
@@ -280,6 +280,7 @@ function campaignInstead(s: ConsensusState, from: NodeId, m: PreVoteRequest): vo
 
 export function onPreVoteReply(s: ConsensusState, from: NodeId, m: PreVoteReply): void {
   s.versionOfPeers = Math.max(s.versionOfPeers, m.clusterVersion ?? 0);
+  s.appVersionOfPeers = Math.min(s.appVersionOfPeers, m.appVersion ?? 0);
   if (s.role !== 'preCandidate') return;
   // A grant echoes the requested term. Ignore grants for earlier requests.
   if (m.granted && m.term !== s.term + 1) return;

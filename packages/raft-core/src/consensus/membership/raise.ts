@@ -8,6 +8,7 @@
 // 4. A version is never lowered, and never exceeds a member's build that the leader knows.
 import { APP_VERSION_SINCE, withAppVersion } from '../../model/app-version.js';
 import type { Configuration } from '../../model/configuration.js';
+import type { PreVoteReply } from '../../model/messages.js';
 import { floorOf } from '../../model/versions.js';
 import { hasEntries } from '../identity/bootstrap.js';
 import type { ConsensusState } from '../state.js';
@@ -32,7 +33,7 @@ export function initialVersion(s: Readonly<ConsensusState>): number {
 export function withFirstAppVersion(s: Readonly<ConsensusState>, configuration: Configuration): Configuration {
   if (s.snapshot.tag !== undefined || configuration.clusterVersion < APP_VERSION_SINCE) return configuration;
   const { appVersion = 0, firstAppVersion } = s.identity;
-  return withAppVersion(configuration, Math.min(appVersion, firstAppVersion?.() ?? Infinity));
+  return withAppVersion(configuration, Math.min(appVersion, s.appVersionOfPeers, firstAppVersion?.() ?? Infinity));
 }
 
 /** The version of the group's cluster (rules 2 and 4). Absent members supported it when the cluster got it. */
@@ -41,10 +42,11 @@ export function inheritedVersion(s: Readonly<ConsensusState>): number {
   return version > 0 ? Math.min(version, sharedVersion(s, Infinity)) : 0;
 }
 
-/** What a pre-vote reply says of the cluster, while the group has not begun (rule 2). */
-export function versionForCandidate(s: Readonly<ConsensusState>): { readonly clusterVersion?: number } {
+/** What a pre-vote reply says of the app's build, and of the cluster while the group has not begun (rule 2). */
+export function versionsForCandidate(s: Readonly<ConsensusState>): Pick<PreVoteReply, 'clusterVersion' | 'appVersion'> {
+  const { appVersion = 0 } = s.identity;
   const clusterVersion = hasEntries(s) || s.configurations.current.index > 0 ? 0 : versionOfHost(s);
-  return clusterVersion === 0 ? {} : { clusterVersion };
+  return { ...(clusterVersion > 0 && { clusterVersion }), ...(appVersion > 0 && { appVersion }) };
 }
 
 function versionOfHost(s: Readonly<ConsensusState>): number {

@@ -16,7 +16,7 @@ import { catchUpIndex } from './catch-up.js';
 /** After repeated failures, snapshot requests are at most 2 to this power heartbeat intervals apart. */
 const MAX_BACKOFF_EXPONENT = 6;
 
-/** Compacts the log after a snapshot, but retains entries that followers may still need. */
+/** Compacts the log after a snapshot, but retains entries that followers and feeds may still need. */
 export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trailing: Trailing): void {
   invariant(
     isSuccessor(s.snapshot, record) && record.index <= s.appliedIndex && record.index <= s.log.durableIndex,
@@ -30,6 +30,8 @@ export function onSnapshotRecorded(s: ConsensusState, record: TaggedRecord, trai
     if (offer !== undefined && log.bytesAfter(offer.record.index) <= trailing.fetchingBytes)
       to = Math.min(to, offer.record.index);
   }
+  for (const index of trailing.followed ?? [])
+    if (index >= log.baseIndex && log.bytesAfter(index) <= trailing.fetchingBytes) to = Math.min(to, index);
   if (isCheckpoint(record)) to = Math.min(to, catchUpIndex(s, trailing));
   if (to <= log.baseIndex) return;
   if (s.leadership !== undefined) to = Math.min(to, sendHeldEntries(s, s.leadership));

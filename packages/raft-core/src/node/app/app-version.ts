@@ -20,7 +20,10 @@ import type { HostServices } from '../host/host-services.js';
 /** Read it only once, before `install`: an app may use the name for something else, such as a counter. */
 export function statedVersionOf({ version = 0 }: Pick<RaftApp, 'version'>): number {
   if (isAppVersion(version)) return version;
-  warnOnce(`the app's version counts as 0, because it is no whole number up to ${MAX_APP_VERSION}`, 'rename it');
+  warnOnce(
+    `the app's version counts as 0, because it is no whole number up to ${MAX_APP_VERSION}`,
+    'make it one, or rename the field',
+  );
   return 0;
 }
 

@@ -1,8 +1,9 @@
 import { withReason } from '../../model/reason.js';
 
 const CAUSES =
-  'Check that all nodes run the same code, also in previous, and that commands use no clock, random numbers, outside ' +
-  'state or deep recursion. With a log of changes, check only the disks and the builds of SQLite.';
+  'Check that all nodes run the same code, and that commands use no clock, random numbers, outside state or deep ' +
+  'recursion. For a declared app, check previous too, or with a log of changes only the disks and the builds of ' +
+  'SQLite.';
 const REPLAY_ADVICE = withReason(
   'If the code has changed, start the previous code again: a logged command must keep its behaviour. ' +
     'Commands must use no clock or random numbers. During development, delete the data folder instead',

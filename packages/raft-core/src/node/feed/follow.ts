@@ -1,6 +1,7 @@
 // The feed of one replica.
 //
-// 1. It pulls from the log when the consumer asks, so it holds one page, and never delays a compaction.
+// 1. It pulls from the log when the consumer asks, so it holds one page. A compaction keeps what an open feed has yet
+//    to read, as it does for a follower, up to `compaction.fetchingBytes`.
 // 2. It checks a position only after it has caught up. An entry that it lacks then is of another history.
 // 3. It yields only what `Outcomes` lists. If the next command or its outcome is gone, it fails.
 import { copyBytes } from '../../model/copy-bytes.js';
@@ -12,9 +13,13 @@ import { positionOf, readPosition } from './position.js';
 import { type ReplicaReader, RETRY_DELAY } from './replica-reader.js';
 import { OUTCOMES_SINCE } from './stored-outcomes.js';
 
-/** @limit Bytes of the log that a feed reads at once. A larger command comes alone. */
-const PAGE_BYTES = 64 * 1024;
-const PAGE_ENTRIES = 512;
+/** @limit Bytes of the log that a feed reads at once, so that it outruns the writers. A larger command comes alone. */
+const PAGE_BYTES = 1024 * 1024;
+/** Many feeds get smaller pages, which together have about this size. */
+const ALL_PAGES_BYTES = 16 * PAGE_BYTES;
+const MIN_PAGE_BYTES = 64 * 1024;
+/** An item counts as at least this much of a page, because it comes with its position. */
+const ITEM_BYTES = 256;
 
 /** Yields the commands after a position. An empty page says that the position is valid, and the node in contact. */
 export async function* followPages(
@@ -22,14 +27,30 @@ export async function* followPages(
   after: string | undefined,
 ): AsyncGenerator<FeedItem[], never, undefined> {
   const mark = after === undefined ? undefined : readPosition(reader.history, after);
-  await reader.catchUp();
-  if (mark !== undefined) await verify(reader, mark);
-  for (let index = mark?.index ?? 0; ; ) {
-    const page = await readPage(reader, index);
-    yield page;
-    index = page.at(-1)?.index ?? index;
-    await reader.awaitCommand(index);
+  const { driver } = reader;
+  let index = mark?.index ?? 0;
+  reader.followed = index;
+  const close = reader.open();
+  try {
+    await reader.catchUp();
+    if (mark !== undefined) await verify(reader, mark);
+    for (;;) {
+      const page = await readPage(reader, index);
+      reader.followed = index = page.at(-1)?.index ?? index;
+      const pause = index < driver.applier.outcomes.last.index ? 0 : driver.feedWaiters.pause;
+      yield page;
+      if (pause > 0) await waitFor(driver.clock, pause, reader.signal);
+      await reader.awaitCommand(index);
+    }
+  } finally {
+    close();
   }
+}
+
+function pageBytes({ driver }: ReplicaReader): number {
+  const share = Math.max(MIN_PAGE_BYTES, ALL_PAGES_BYTES / driver.feedWaiters.readers.size);
+  // A message also has the positions.
+  return Math.floor(Math.min(PAGE_BYTES, share, driver.host.maxMessageBytes / 4));
 }
 
 async function verify(reader: ReplicaReader, { index, term, time }: EntryMark): Promise<void> {
@@ -54,10 +75,11 @@ function readPage(reader: ReplicaReader, after: number): Promise<FeedItem[]> {
     const from = Math.max(run.first, after + 1);
     const { baseIndex } = driver.consensus.state.log;
     if (from <= baseIndex) throw new PositionGoneError(`the log of this node begins after entry ${baseIndex}`);
-    const to = Math.min(outcomes.last.index, from + PAGE_ENTRIES - 1);
+    const maxBytes = pageBytes(reader);
+    const to = Math.min(outcomes.last.index, from + Math.floor(maxBytes / ITEM_BYTES));
     // A compaction during the read may forget the runs.
     const runs = outcomes.between(after, to);
-    const batch = await driver.entries(from, to, PAGE_BYTES);
+    const batch = await driver.entries(from, to, maxBytes);
     batch.verify();
     const page: FeedItem[] = [];
     for (const { first, index: last, term, refusal } of runs)
@@ -78,7 +100,7 @@ function readPage(reader: ReplicaReader, after: number): Promise<FeedItem[]> {
  */
 async function withLog<T>(reader: ReplicaReader, index: number, read: (outcomes: Outcomes) => Promise<T>): Promise<T> {
   const { applier, clock, comparison, consensus, host } = reader.driver;
-  const deadline = clock.now() + host.limits.readTimeout;
+  const deadline = reader.isRemote ? clock.now() + host.limits.readTimeout : Infinity;
   reader.check();
   while (applier.held || comparison.isVerifying) {
     if (clock.now() >= deadline) throw new UnavailableError('this node is loading its state', 'not_applied');

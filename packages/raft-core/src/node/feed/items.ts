@@ -1,7 +1,8 @@
 // What `follow` and `watch` take and yield, on nodes and on clients.
 import { onAbort } from '../../internal/abort.js';
 import { CancellableGenerator } from '../../internal/cancellable-generator.js';
-import { AbortedError } from '../../model/errors.js';
+import { AbortedError, InvalidArgumentError, ProtocolError } from '../../model/errors.js';
+import { checkOptionNames } from '../../model/option-names.js';
 import type { Codec } from '../app/codec.js';
 import type { CommandRefusal } from './outcomes.js';
 
@@ -16,7 +17,15 @@ export interface FollowOptions extends WatchQueryOptions {
 }
 
 export const WATCH_OPTIONS = { signal: true };
-export const FOLLOW_OPTIONS = { ...WATCH_OPTIONS, after: true };
+
+/**
+ * A feed that overlooked its position would repeat all commands, so it takes no unknown option.
+ * @throws {InvalidArgumentError}
+ */
+export function checkFollowOptions(what: string, options: FollowOptions): void {
+  if (Object(options) !== options) throw new InvalidArgumentError(`${what} takes its position as { after: position }`);
+  checkOptionNames(what, options, { ...WATCH_OPTIONS, after: true }, { only: true });
+}
 
 /** A command that the app has got. */
 export interface FeedItem<C = Uint8Array> {
@@ -31,7 +40,7 @@ export interface FeedItem<C = Uint8Array> {
 /** A result of a watched query. */
 export interface WatchedResult<A = Uint8Array> {
   readonly value: A;
-  /** The value includes all commands up to this position, and no other. */
+  /** The value includes all commands up to this position, and no other. `follow` refuses one that is not exact. */
   readonly position: string;
 }
 
@@ -53,7 +62,14 @@ export function itemsOf<T>(
 }
 
 export function decodeCommands<C>(feed: Feed<FeedItem>, codec: Codec<C>): Feed<FeedItem<C>> {
-  return mapFeed(feed, (item) => ({ ...item, command: codec.decode(item.command) }));
+  return mapFeed(feed, (item) => {
+    try {
+      return { ...item, command: codec.decode(item.command) };
+    } catch (error) {
+      const advice = `use a codec that reads it, or skip it by following after ${JSON.stringify(item.position)}`;
+      throw new ProtocolError(`the codec cannot decode the command at index ${item.index}: ${advice}`, error);
+    }
+  });
 }
 
 export function decodeResults<A>(feed: Feed<WatchedResult>, codec: Codec<A>): Feed<WatchedResult<A>> {

@@ -1,4 +1,4 @@
-import { ForeignPositionError, InvalidArgumentError } from '../../model/errors.js';
+import { ForeignPositionError, InvalidArgumentError, PositionGoneError } from '../../model/errors.js';
 import type { ClusterId, GroupId } from '../../model/ids.js';
 import type { EntryMark } from './outcomes.js';
 
@@ -15,8 +15,16 @@ export function positionOf({ cluster, group }: History, { term, index, time }: E
   return `1:${cluster}:${group}:${term}:${index}:${time}`;
 }
 
-/** @throws {InvalidArgumentError} */
+/** The position of a result whose query has overlapped with commands. No feed can continue from it. */
+export const INEXACT_POSITION = '1:inexact';
+
+/** @throws {InvalidArgumentError | PositionGoneError} */
 export function checkPosition(position: unknown): RegExpExecArray {
+  if (position === INEXACT_POSITION)
+    throw new PositionGoneError(
+      'the query of that result of watch has overlapped with commands. Take the first result of a new watch, and ' +
+        'if that fails too, make the query quicker or synchronous',
+    );
   const fields = typeof position === 'string' ? POSITION.exec(position) : null;
   if (fields !== null) return fields;
   throw new InvalidArgumentError('after must be the position of an item of follow or watch, unchanged');

@@ -1,4 +1,5 @@
-import { AbortedError, type ErrorCode, InvalidArgumentError, RaftError, UnavailableError } from '../../model/errors.js';
+import { onAbort } from '../../internal/abort.js';
+import { AbortedError, type ErrorCode, InvalidArgumentError, RaftError } from '../../model/errors.js';
 import { notApplied } from '../calls/call-errors.js';
 import type { ReadOptions } from '../calls/call-options.js';
 import type { GroupDriver } from '../group/group-driver.js';
@@ -18,21 +19,34 @@ export class ReplicaReader {
   readonly driver: GroupDriver;
   readonly signal: AbortSignal;
   readonly history: History;
-  readonly #isRemote: boolean;
+  readonly isRemote: boolean;
+  /** The index of the last command that a feed has read. */
+  followed: number | undefined;
 
   /**
-   * @param isRemote A client looks for another node by itself. A local caller has none, and waits for an election.
+   * @param isRemote A client looks for another node by itself. A local caller has none, and waits.
    * @throws {InvalidArgumentError} if the app has no feed.
    */
   constructor(driver: GroupDriver, signal: AbortSignal, isRemote: boolean) {
     if (driver.app.hasPrivateLog === true)
       throw new InvalidArgumentError(
-        'follow and watch are for a RaftApp: the log of a declared app or a shard is private. Use its own watch',
+        'follow and watch are for a RaftApp: the log of a declared app, a shard, kvs or lock is private. Use its own watch',
       );
     this.driver = driver;
     this.signal = signal;
     this.history = { cluster: driver.host.clusterId, group: driver.id };
-    this.#isRemote = isRemote;
+    this.isRemote = isRemote;
+  }
+
+  /** Counts this reader as open until the result is called. A consumer that aborts may never resume its loop. */
+  open(): () => void {
+    const { readers } = this.driver.feedWaiters;
+    readers.add(this);
+    const stopListening = onAbort(this.signal, () => void readers.delete(this));
+    return () => {
+      stopListening();
+      readers.delete(this);
+    };
   }
 
   /** @throws {RaftError} if the caller has left, or the replica has stopped or differs from the others. */
@@ -43,19 +57,16 @@ export class ReplicaReader {
     if (failure !== undefined) throw notApplied(failure);
   }
 
-  /** Repeats a read during an election, for at most `limits.readTimeout`. */
+  /** Repeats a local caller's read until this node reaches a leader, however long that takes. */
   async retry<T>(read: (options: ReadOptions) => Promise<T>): Promise<T> {
     const { driver, signal } = this;
     const { clock } = driver;
-    const deadline = clock.now() + driver.host.limits.readTimeout;
     for (;;) {
       this.check();
       try {
-        return await read({ signal, timeout: deadline - clock.now() });
+        return await read({ signal, timeout: driver.host.limits.readTimeout });
       } catch (error) {
-        if (this.#isRemote || !(error instanceof RaftError && TRANSIENT.has(error.code))) throw error;
-        if (clock.now() + RETRY_DELAY >= deadline)
-          throw new UnavailableError(`this node cannot tell what is new: ${error.message}`, 'not_applied', error);
+        if (this.isRemote || !(error instanceof RaftError && TRANSIENT.has(error.code))) throw error;
       }
       await waitFor(clock, RETRY_DELAY, signal);
     }

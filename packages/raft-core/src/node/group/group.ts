@@ -50,7 +50,7 @@ import { followPages } from '../feed/follow.js';
 import {
   type Feed,
   type FeedItem,
-  FOLLOW_OPTIONS,
+  checkFollowOptions,
   type FollowOptions,
   itemsOf,
   WATCH_OPTIONS,
@@ -203,12 +203,12 @@ export class RaftGroup {
 
   /**
    * Yields each command that the app has got after the position `after`, once and in order, and then waits for more.
-   * It works on every replica, and continues through elections.
-   * @throws {RaftError} from the loop: `PositionGoneError`, `ForeignPositionError`, `UnavailableError` if this node
-   * reaches no leader for `limits.readTimeout`, or the reason why the group has stopped.
+   * It works on every replica, and waits while that reaches no leader.
+   * @throws {RaftError} from the loop: `PositionGoneError`, `ForeignPositionError`, or the reason why the replica has
+   * stopped or refuses calls.
    */
   follow(options: FollowOptions = {}): Feed<FeedItem> {
-    warnOfUnknownOptions('RaftGroup.follow', options, FOLLOW_OPTIONS);
+    checkFollowOptions('RaftGroup.follow', options);
     const { after } = options;
     return itemsOf((signal) => followPages(new ReplicaReader(this.#driver, signal, false), after), options.signal);
   }

@@ -34,8 +34,8 @@ export interface CompactionOptions {
   /** The same limit in bytes. */
   readonly trailingBytes: number;
   /**
-   * The most log that is retained while a follower fetches a snapshot, so that it can catch up afterwards. A durable
-   * state retains `growth` times the size of that snapshot, if that is more.
+   * The most log that is retained while a follower fetches a snapshot, so that it can catch up afterwards, or for an
+   * open feed. A durable state retains `growth` times the size of that snapshot for the follower, if that is more.
    */
   readonly fetchingBytes: number;
   /** Snapshots that are kept, the newest included. */

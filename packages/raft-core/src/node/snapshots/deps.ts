@@ -38,6 +38,8 @@ export interface SnapshotDeps {
   readonly maxReadBytes: number;
   /** Committed entries from the cache or from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
+  /** See `Trailing.followed`. */
+  followed(): number[];
   /** See `RaftStorage.checkSpace`. */
   checkSpace(bytes: number): Promise<void>;
   step(input: Input): void;

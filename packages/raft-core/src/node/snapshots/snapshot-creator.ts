@@ -254,7 +254,9 @@ export class SnapshotCreator {
     this.#retry = NO_RETRY;
     this.#lastAt = now;
     this.#replayCost.snapshotRecorded(now - begun);
-    const trailing = { ...trailingOf(this.#options()), exporting: this.#hooks.exporting() };
+    // An erasure waits for no feed.
+    const followed = this.dropsUpTo > 0 ? [] : this.#deps.followed();
+    const trailing = { ...trailingOf(this.#options()), followed, exporting: this.#hooks.exporting() };
     if (this.dropsUpTo > 0) trailing.entries = Math.min(trailing.entries, Math.max(0, index - this.dropsUpTo));
     this.dropsUpTo = 0;
     this.#deps.step({ type: 'snapshotRecorded', now, record, trailing });

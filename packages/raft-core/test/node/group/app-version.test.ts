@@ -83,6 +83,14 @@ describe('the version of an app', () => {
       expect(appOf(node).seen).to.deep.equal(['first@1', 'deployed@1', 'back@1', 'again@1', 'raised@2', 'last@2']);
   });
 
+  for (const newer of ['a', 'b', 'c'])
+    it(`begins at what a majority can run, if only ${newer} has a newer build`, async () => {
+      cluster = new SnapshotCluster(['a', 'b', 'c'], { cluster: { name: 'test', token: '', initialVersion: 11 } });
+      for (const id of cluster.nodes.keys()) await cluster.start(id, { app: new VersionedApp(id === newer ? 2 : 1) });
+      await write('first');
+      for (const node of cluster.nodes.values()) expect(appOf(node).seen).to.deep.equal(['first@1']);
+    });
+
   it('is in snapshots, and outlasts a change of the members', async () => {
     const leader = await up(3);
     expect(await end(leader.group.takeSnapshot())).to.equal('done');

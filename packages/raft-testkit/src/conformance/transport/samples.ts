@@ -58,7 +58,7 @@ export function offer(realm: string | undefined): SnapshotOffer {
 export const EVERY_MESSAGE: readonly PeerMessage[] = [
   { type: 'preVoteRequest', term: 4, lastIndex: 12, lastTerm: 3 },
   { type: 'preVoteReply', term: 4, granted: true },
-  { type: 'preVoteReply', term: 1, granted: true, clusterVersion: 10 },
+  { type: 'preVoteReply', term: 1, granted: true, clusterVersion: 10, appVersion: 3 },
   { type: 'voteRequest', term: 4, lastIndex: Number.MAX_SAFE_INTEGER, lastTerm: 3, transfer: true },
   { type: 'voteReply', term: 4, granted: false },
   { type: 'append', term: 4, prevIndex: 0, prevTerm: 0, commit: 0, entries: undefined },

@@ -97,7 +97,7 @@ export const WIRE: readonly Mutant[] = [
     'a-pre-vote-grant-travels-as-a-vote',
     'rule 8, E4',
     'peer/encode-peer-batch',
-    'return { group, preVoteReply: { term, granted, standing: seatToProto(standing), clusterVersion } };',
+    'return { group, preVoteReply: { term, granted, standing: seatToProto(standing), clusterVersion, appVersion } };',
     'return { group, voteReply: { term, granted, standing: seatToProto(standing) } };',
   ),
   wire(

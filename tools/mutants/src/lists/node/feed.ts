@@ -32,8 +32,15 @@ export const FEED: readonly Mutant[] = [
     'a-watch-has-the-position-of-an-older-state',
     'the position of a watch belongs to its result',
     'node/feed/watch',
-    'resolve(isExact ?',
-    'resolve(isExact || mark.index >= 0 ?',
+    'position: isExact ?',
+    'position: isExact || mark.index >= 0 ?',
+  ),
+  core(
+    'a-feed-holds-back-an-erasure',
+    'an erasure drops all entries',
+    'node/snapshots/snapshot-creator',
+    'this.dropsUpTo > 0 ? [] :',
+    'this.dropsUpTo < 0 ? [] :',
   ),
   client(
     'a-feed-repeats-after-a-failover',
