@@ -30,7 +30,7 @@ export class ReplicaReader {
   constructor(driver: GroupDriver, signal: AbortSignal, isRemote: boolean) {
     if (driver.app.hasPrivateLog === true)
       throw new InvalidArgumentError(
-        'follow and watch are for a RaftApp: the log of a declared app, a shard, kvs or lock is private. Use its own watch',
+        'follow and watch are for a RaftApp: the log of this app or shard is private. Use its own watch',
       );
     this.driver = driver;
     this.signal = signal;
