@@ -464,7 +464,7 @@ export class RaftClient implements AsyncDisposable {
     return {
       options: this.#options,
       services: this.#services,
-      addresses: () => this.addresses,
+      addresses: this.#addresses,
       hasFoundCluster: () => this.#search.hasFoundCluster,
       isClosed: () => (this.#parent ?? this).#closing !== undefined,
     };

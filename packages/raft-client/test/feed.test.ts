@@ -12,7 +12,7 @@ import {
 import { waitFor } from '@lolraft/raft-core/internal';
 import { expect } from 'chai';
 import { afterEach, describe, it } from 'mocha';
-import { RaftAppClient } from '../src/index.js';
+import { RaftAppClient, RaftClient } from '../src/index.js';
 import { FeedCluster, groupOf, type SumApp, sumApp, type SumNode, type SumOptions } from './support/feed-cluster.js';
 
 const NEGATIVE = { appCode: 'NEGATIVE', outcome: 'not_applied' };
@@ -239,6 +239,14 @@ describe('feeds and watches', () => {
       expect((await cluster.next(cluster.node(late).follow({ after: last }))).command).to.equal(9);
     });
 
+    it('does not wait for an endpoint that belongs to no member', async () => {
+      const cluster = await start(1, () => ({ compaction: { trailingEntries: 0 } }));
+      await cluster.write(1, 2);
+      await cluster.done(cluster.node('n1').takeSnapshot());
+      const client = cluster.use(new RaftClient({ ...cluster.connection('n1', 'gone'), timeout: 600_000 }));
+      expect(await cluster.fails(client.follow().next(), 'the feed', 20_000)).to.be.instanceOf(PositionGoneError);
+    });
+
     it('refuses the positions of entries that a recovery has dropped', async () => {
       const cluster = await start(3);
       const leader = await cluster.leader();
@@ -340,7 +348,7 @@ describe('feeds and watches', () => {
       const node = cluster.node('n1');
       const feed = node.watch(null);
       // Each run ends only after a command was applied.
-      beforeQuery = () => Promise.all([node.write(1), queries++ === 0 ? waitFor(cluster.clock, 200) : undefined]);
+      beforeQuery = () => Promise.all([node.write(1), queries++ === 0 ? waitFor(cluster.clock, 2_500) : undefined]);
       const results = [await cluster.next(feed), await cluster.next(feed), await cluster.next(node.watch(null))];
       expect(queries).to.equal(4);
       for (const source of [node, cluster.client()])
@@ -362,7 +370,7 @@ describe('feeds and watches', () => {
       const writes: Promise<unknown>[] = [];
       beforeQuery = () => {
         writes.push(node.write(1));
-        return waitFor(cluster.clock, 50);
+        return waitFor(cluster.clock, 500);
       };
       const { value, position } = await cluster.next(node.watch(null));
       await cluster.done(Promise.all(writes));

@@ -105,6 +105,7 @@ const GRPC: readonly Stage[] = [
 const STAGES: Readonly<Record<string, readonly Stage[]>> = {
   'packages/raft-core': [
     { project: 'apps/lock', only: /^machine\/tokens\b/, sources: /\/after-restore/ },
+    { project: 'packages/raft-client', only: /^feed\.test/, sources: /\/(feed\/|snapshot-creator)/ },
     { project: 'packages/raft-core', only: /^node\/init-archives\b/, sources: /\/bootstrap\/init/ },
     { project: 'tools/integration', only: /^erasure\.system/, sources: /\/erasure/ },
     { project: 'packages/app', only: /^changes\b/, sources: /\/evaluation/ },

@@ -24,6 +24,7 @@ import {
   waitFor,
 } from '@lolraft/raft-core/client/internal';
 import { asRaftError } from '../connections/link.js';
+import type { AddressBook } from '../leader/address-book.js';
 import type { CheckedOptions } from '../options.js';
 import { decide, isNodeFailure } from './retry.js';
 import type { ServiceCalls } from './service-calls.js';
@@ -31,7 +32,7 @@ import type { ServiceCalls } from './service-calls.js';
 export interface FeedDeps {
   readonly options: Pick<CheckedOptions, 'clock' | 'backoff' | 'timeout' | 'group'>;
   readonly services: ServiceCalls;
-  readonly addresses: () => readonly string[];
+  readonly addresses: AddressBook;
   readonly hasFoundCluster: () => boolean;
   readonly isClosed: () => boolean;
 }
@@ -116,11 +117,13 @@ async function* resume(
     const isLacking = error.code === 'POSITION_GONE' || error.code === 'METHOD_NOT_FOUND';
     const isFinal = decide(error, true) === 'fail' || (error.code === 'APP_FAILED' && !isServed);
     if (search === undefined) {
-      if (isLacking) [search, deadline] = [{ error, left: [...deps.addresses()] }, clock.now() + timeout];
+      if (isLacking) [search, deadline] = [{ error, left: deps.addresses.all }, clock.now() + timeout];
       else if (!isFinal && !isNodeFailure(error) && deps.hasFoundCluster()) deadline = clock.now() + timeout;
       else if (isFinal || clock.now() >= deadline) throw error;
-    } else if (node !== undefined && !isFinal && error.code !== 'GROUP_NOT_FOUND' && clock.now() < deadline)
-      search.left.push(node);
+    } else if (node !== undefined && !isFinal && error.code !== 'GROUP_NOT_FOUND' && clock.now() < deadline) {
+      // An endpoint that belongs to no member may never return.
+      if (!deps.addresses.isShared(node)) search.left.push(node);
+    }
     node = search?.left.shift();
     if (search !== undefined && node === undefined) throw search.error;
     if (isFinal) continue;

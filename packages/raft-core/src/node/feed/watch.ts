@@ -4,7 +4,7 @@
 //    node never goes back in time.
 // 2. The query runs again only when the consumer asks, so a slow one gets the newest result.
 // 3. An asynchronous query may see commands that are applied while it runs. Its result then has no exact position, and
-//    no feed continues from it. For the first result, a quick query runs once more while applying pauses briefly.
+//    no feed continues from it. For the first result, the query runs once more while applying pauses.
 import { raceAbort } from '../../internal/abort.js';
 import { copyBytes } from '../../model/copy-bytes.js';
 import type { ReadOptions } from '../calls/call-options.js';
@@ -18,7 +18,9 @@ import type { ReplicaReader } from './replica-reader.js';
 /** @limit Milliseconds between two runs of a watched query, so that watches leave time for commands. */
 const QUERY_INTERVAL = 10;
 /** @limit Milliseconds for which the first query of a watch may keep a node from applying commands. */
-const MAX_PAUSE = 100;
+const MAX_PAUSE = 2_000;
+/** Below that limit, a pause ends after twice the time of the first run and this margin: a query may await a command. */
+const PAUSE_MARGIN = 100;
 
 interface MarkedResult {
   readonly value: Uint8Array;
@@ -60,12 +62,13 @@ export async function* watchPages(
 async function readExactly(driver: GroupDriver, query: Uint8Array, options: ReadOptions): Promise<MarkedResult> {
   const { clock, feedWaiters } = driver;
   const result = await read(driver, query, options);
-  if (result.isExact || clock.now() - result.begunAt > MAX_PAUSE) return result;
+  const duration = clock.now() - result.begunAt;
+  if (result.isExact || duration > MAX_PAUSE) return result;
   feedWaiters.pauses++;
   const again = raceAbort(driver.applier.idle(), options.signal).then(() =>
     read(driver, query, { ...options, level: 'local' }),
   );
-  await waitAtMost(clock, Promise.allSettled([again]), MAX_PAUSE);
+  await waitAtMost(clock, Promise.allSettled([again]), Math.min(MAX_PAUSE, 2 * duration + PAUSE_MARGIN));
   feedWaiters.pauses--;
   driver.wake();
   return await again;
