@@ -465,7 +465,7 @@ export class RaftClient implements AsyncDisposable {
       options: this.#options,
       services: this.#services,
       addresses: this.#addresses,
-      hasFoundCluster: () => this.#search.hasFoundCluster,
+      search: this.#search,
       isClosed: () => (this.#parent ?? this).#closing !== undefined,
     };
   }

@@ -285,18 +285,29 @@ describe('feeds and watches', () => {
       }
       const sameId = { cluster: { id: old.node('n1').clusterId } };
       const withGap = () => changeSnapshot(restore(), { index: (index) => index + RESTORE_GAP });
-      for (const [options, code] of [
-        [{ restore }, 'FOREIGN_POSITION'],
-        [{ restore, ...sameId }, 'FOREIGN_POSITION'],
-        [{ restore: withGap, ...sameId }, 'POSITION_GONE'],
-      ] as const) {
+      for (const options of [{ restore }, { restore, ...sameId }, { restore: withGap, ...sameId }]) {
         const cluster = await start(1, () => options);
         const node = cluster.node('n1');
         const { position } = await cluster.next(node.watch(null));
         await cluster.write(7, 8, 9);
-        expect(await cluster.codeOf(node.follow({ after }))).to.equal(code);
+        expect(await cluster.codeOf(node.follow({ after }))).to.equal('FOREIGN_POSITION');
         expect((await cluster.next(node.follow({ after: position }))).command).to.equal(7);
       }
+    });
+
+    it('refuses the position of an earlier cluster with the same name, members and log times', async () => {
+      const cluster = await start(1);
+      await cluster.write(1, 2);
+      const { position } = await cluster.next(cluster.node('n1').follow());
+      await cluster.wipe('n1');
+      await cluster.recordMembers();
+      await cluster.start();
+      await cluster.write(3, 4);
+      const node = cluster.node('n1');
+      const own = (await cluster.next(node.follow())).position;
+      // The log times may be equal by chance.
+      const after = [...position.split(':').slice(0, -3), ...own.split(':').slice(-3)].join(':');
+      expect(await cluster.codeOf(node.follow({ after }))).to.equal('FOREIGN_POSITION');
     });
 
     it('refuses a bad position, and an app with a private log', async () => {
@@ -401,11 +412,46 @@ describe('feeds and watches', () => {
     expect(await codes).to.deep.equal(['CLOSED', 'CLOSED']);
   });
 
+  it('fail if the only node that responds is of another cluster', async () => {
+    const cluster = await start(3);
+    await cluster.write(1);
+    const client = cluster.client();
+    const feeds = [client.follow(), client.watch(null)];
+    for (const feed of feeds) await cluster.next<unknown>(feed);
+    await cluster.stopAll();
+    await cluster.wipe('n1');
+    const members = [{ id: 'n1', address: cluster.world.address('n1') }];
+    await cluster.start(['n1'], { members, initial: 'new', cluster: { name: 'other', token: '' } });
+    for (const feed of feeds)
+      expect(await cluster.fails(feed.next(), 'the feed', 60_000)).to.include({ code: 'IDENTITY_MISMATCH' });
+  });
+
   it('fail for a group that does not exist', async () => {
     const cluster = await start(1);
     const client = cluster.client();
     await cluster.done(client.read(null));
     expect(await cluster.codeOf(client.group('other').follow())).to.equal('GROUP_NOT_FOUND');
+  });
+
+  it('fail if they are refused as too many', async () => {
+    const cluster = await start(1);
+    await cluster.write(1);
+    const client = cluster.use(new RaftClient({ ...cluster.connection(), maxWaiting: 1 }));
+    await cluster.next(client.follow());
+    expect(await cluster.fails(client.follow().next(), 'the feed', 60_000)).to.include({ code: 'OVERLOADED' });
+  });
+
+  it('share a rate if several catch up', async () => {
+    const cluster = await start(1);
+    const node = cluster.node('n1');
+    const command = Buffer.from('1'.padEnd(600_000));
+    for (let i = 0; i < 4; i++) await cluster.done(groupOf(node).write(command));
+    await cluster.done(waitFor(cluster.clock, 2_000));
+    await cluster.write(1);
+    const begun = cluster.clock.now();
+    await cluster.done(Promise.all(Array.from({ length: 5 }, () => cluster.take(node.follow(), 5))));
+    // 12 MB at 32 KiB a millisecond, less the pages that a feed reads while it is alone.
+    expect(cluster.clock.now() - begun).to.be.above(250);
   });
 
   it('get their news less often if they are many', async () => {

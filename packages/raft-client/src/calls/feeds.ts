@@ -3,8 +3,16 @@
 // 1. A stream that breaks begins again at the leader: a feed after its last position, a watch with a new result.
 // 2. If a node lacks the position, or is of a release without feeds, the others are asked.
 // 3. An outage ends no stream. The client gives up after its `timeout` only if it has never found its cluster,
-//    because its endpoints may be wrong, or if the nodes that respond all fail the request.
-import type { Feed, FeedItem, FollowOptions, RaftError, WatchedResult, WatchQueryOptions } from '@lolraft/raft-core';
+//    because its endpoints may be wrong, or if the nodes that respond all refuse or fail the request.
+import type {
+  ErrorCode,
+  Feed,
+  FeedItem,
+  FollowOptions,
+  RaftError,
+  WatchedResult,
+  WatchQueryOptions,
+} from '@lolraft/raft-core';
 import {
   AbortedError,
   backoff,
@@ -25,19 +33,23 @@ import {
 } from '@lolraft/raft-core/client/internal';
 import { asRaftError } from '../connections/link.js';
 import type { AddressBook } from '../leader/address-book.js';
+import type { LeaderSearch } from '../leader/leader-search.js';
 import type { CheckedOptions } from '../options.js';
-import { decide, isNodeFailure } from './retry.js';
+import { decide } from './retry.js';
 import type { ServiceCalls } from './service-calls.js';
 
 export interface FeedDeps {
   readonly options: Pick<CheckedOptions, 'clock' | 'backoff' | 'timeout' | 'group'>;
   readonly services: ServiceCalls;
   readonly addresses: AddressBook;
-  readonly hasFoundCluster: () => boolean;
+  readonly search: LeaderSearch;
   readonly isClosed: () => boolean;
 }
 
 type Method = 'Follow' | 'Watch';
+
+/** The errors of a client that reaches no leader. */
+const OUTAGE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'NOT_LEADER']);
 
 const UPGRADE = 'follow and watch need lol 0.5.0: upgrade the nodes';
 
@@ -96,11 +108,14 @@ async function* resume(
   let node: string | undefined;
   let deadline = clock.now() + timeout;
   let failures = 0;
+  /** Attempts in a row that have failed although they found a leader. One may have met the end of an outage. */
+  let inVain = 0;
   /** Why a node cannot serve the request, and the addresses that still may. */
   let search: { readonly error: RaftError; readonly left: string[] } | undefined;
   for (;;) {
     let error: RaftError = new UnavailableError('the node has ended the stream', 'not_applied');
     let isServed = false;
+    const begunAt = clock.now();
     try {
       const call = { type: 'invokeStream', service: FEED_SERVICE, method, payload: request() } as const;
       const target = node === undefined ? undefined : { node };
@@ -114,12 +129,16 @@ async function* resume(
     if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
     if (deps.isClosed()) throw new ClosedError('the client');
     if (isServed) [search, failures, deadline] = [undefined, 0, clock.now() + timeout];
+    inVain = !isServed && deps.search.foundAt > begunAt + timeout / 2 ? inVain + 1 : 0;
     const isLacking = error.code === 'POSITION_GONE' || error.code === 'METHOD_NOT_FOUND';
     const isFinal = decide(error, true) === 'fail' || (error.code === 'APP_FAILED' && !isServed);
     if (search === undefined) {
+      const refusal = deps.search.refusalSince(begunAt);
       if (isLacking) [search, deadline] = [{ error, left: deps.addresses.all }, clock.now() + timeout];
-      else if (!isFinal && !isNodeFailure(error) && deps.hasFoundCluster()) deadline = clock.now() + timeout;
-      else if (isFinal || clock.now() >= deadline) throw error;
+      else if (isFinal) throw error;
+      else if (refusal === undefined && inVain < 2 && OUTAGE.has(error.code) && deps.search.hasFoundCluster)
+        deadline = clock.now() + timeout;
+      else if (inVain >= 2 || clock.now() >= deadline) throw refusal ?? error;
     } else if (node !== undefined && !isFinal && error.code !== 'GROUP_NOT_FOUND' && clock.now() < deadline) {
       // An endpoint that belongs to no member may never return.
       if (!deps.addresses.isShared(node)) search.left.push(node);

@@ -89,6 +89,12 @@ export class LeaderSearch {
   /** When the last search began. */
   #searchStartedAt = 0;
   #verifiedAt = -Infinity;
+  /** When a search has last ended with a leader. */
+  foundAt = -Infinity;
+  /** When a node of the client's cluster has last told its status. */
+  #respondedAt = -Infinity;
+  /** The last error that a retry cannot fix. */
+  #refusal: { readonly error: RaftError; readonly at: number } | undefined;
   readonly #standIn: StandIn;
   readonly #replacement = new ReplacementDetector();
   /** One object, because an early response is found by its request. */
@@ -271,8 +277,10 @@ export class LeaderSearch {
     this.#replacement.onFailure(address, error, status);
     this.#lastError = error;
     const isFinal = error.code === 'GROUP_NOT_FOUND' || hasReason(error, 'RUNNING_COPY');
-    if (isFinal || decide(error, true) === 'fail') this.#permanentErrors.set(address, error);
-    else this.#permanentErrors.delete(address);
+    if (isFinal || decide(error, true) === 'fail') {
+      this.#permanentErrors.set(address, error);
+      this.#refusal = { error, at: this.#options.clock.now() };
+    } else this.#permanentErrors.delete(address);
     const { addresses, onPermanentFailure } = this.#options;
     // One node's word is enough, because a deletion is never taken back. Another node may be down for long.
     if (!this.#stopped && this.leader === undefined && hasReason(error, 'GROUP_DELETED')) {
@@ -293,6 +301,12 @@ export class LeaderSearch {
     return this.#cluster !== undefined;
   }
 
+  /** A node's refusal, if all that have responded since `time` refuse this client. Other nodes may be down. */
+  refusalSince(time: number): RaftError | undefined {
+    const refusal = this.#refusal;
+    return refusal !== undefined && refusal.at >= time && this.#respondedAt < time ? refusal.error : undefined;
+  }
+
   /** Processes a node's status. Returns the leader's address if the node names another node as the leader. */
   #learn(link: Link, status: NodeStatus): string | undefined {
     this.#cluster ??= { id: status.clusterId, address: link.address };
@@ -301,6 +315,7 @@ export class LeaderSearch {
         `${link.address} belongs to cluster ${status.clusterId}, but this client found ${this.#cluster.id} at ` +
           `${this.#cluster.address} before. Check the endpoints; after a restore or a recovery, create a new client`,
       );
+    this.#respondedAt = this.#options.clock.now();
     this.#options.addresses.learnMembers(status.membership);
     this.#replacement.learnMembers(status.membership);
     this.#replacement.onOwnNode(link.address);
@@ -326,6 +341,7 @@ export class LeaderSearch {
     this.#options.onSearch();
     this.#leader = link;
     this.#leaderTerm = term;
+    this.foundAt = this.#options.clock.now();
     this.#standIn.dismiss();
     if (this.#options.sharesLinks) this.#watchStartedAt = this.#options.clock.now();
     else if (this.#watch?.link !== link) void this.#watchMembership(link);

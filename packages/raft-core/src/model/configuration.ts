@@ -53,6 +53,11 @@ export interface Configuration {
   readonly removals?: readonly Removal[];
   /** @internal The skip of the tokens of `lead`, after a restore or recovery. Older builds drop this field. */
   readonly tokens?: TokenSkip;
+  /**
+   * @internal The store of the first leader. It tells apart the logs of clusters that were created with equal names and
+   * members. Absent if the group began below cluster version 11.
+   */
+  readonly origin?: StoreId;
   /** Governs entries, snapshots and wire; raised explicitly once every member supports the new one (rule 20). */
   readonly clusterVersion: number;
   /** The version of the app that is in force: see `RaftApp.version`. Absent: 0. */
@@ -167,6 +172,7 @@ export function validateConfiguration(configuration: Configuration): Configurati
     if (![time, generation].every((n) => Number.isSafeInteger(n) && n >= 0))
       fail(`the removal of ${id} has an invalid number`);
   }
+  if (configuration.origin !== undefined) storeId(configuration.origin);
   const { tokens } = configuration;
   if (tokens && ![tokens.skip, tokens.last].every((n) => Number.isSafeInteger(n) && n >= 0))
     fail('the skip of its tokens has an invalid number');
@@ -219,6 +225,7 @@ export function plainConfiguration(configuration: Configuration): object {
     learners: configuration.learners.map(plainMember),
     ...(configuration.removed === undefined ? undefined : { removed: configuration.removed }),
     ...(configuration.tokens && { tokens: plainSkip(configuration.tokens) }),
+    ...(configuration.origin !== undefined && { origin: configuration.origin }),
     ...(configuration.removals && { removals: configuration.removals.map(plainRemoval) }),
     ...(configuration.settings === undefined ? undefined : { settings: configuration.settings }),
   };
@@ -252,6 +259,7 @@ export function parseConfiguration(value: unknown, blank: 'allowed' | 'refused' 
       learners: list('learners'),
       ...(removed === undefined ? undefined : { removed: removed as NodeId[] }),
       ...(parsed['tokens'] !== undefined && { tokens: plainSkip(parsed['tokens'] as TokenSkip) }),
+      ...(parsed['origin'] !== undefined && { origin: parsed['origin'] as StoreId }),
       ...(removals && { removals: removals.map(plainRemoval) }),
       ...(settings === undefined ? undefined : { settings }),
     };

@@ -1,4 +1,5 @@
 import type { Clock } from '../../ports/clock.js';
+import { Semaphore } from '../snapshots/transfer/semaphore.js';
 import { waitAtMost } from '../wait-for.js';
 
 /** @limit Milliseconds that each open feed or watch adds to the pause of all, so that they leave time for commands. */
@@ -10,6 +11,10 @@ export class FeedWaiters {
   readonly readers = new Set<{ readonly followed?: number | undefined }>();
   /** The queries of watches during which no batch may begin. */
   pauses = 0;
+  /** Feeds that catch up read one page at a time. */
+  readonly turns = new Semaphore(1);
+  /** The feed that had the last turn. */
+  lastInTurn: object | undefined;
   readonly #waiting = new Set<() => void>();
 
   /** The pause of a reader that has all that is applied. A few readers need none. */

@@ -4,12 +4,13 @@
 //    to read, as it does for a follower, up to `compaction.fetchingBytes`.
 // 2. It checks a position only after it has caught up. An entry that it lacks then is of another history.
 // 3. It yields only what `Outcomes` lists. If the next command or its outcome is gone, it fails.
+// 4. Several feeds that catch up take turns, with pauses that leave time for commands. A single one needs no pause.
 import { copyBytes } from '../../model/copy-bytes.js';
 import { ForeignPositionError, PositionGoneError, UnavailableError } from '../../model/errors.js';
 import { waitFor } from '../wait-for.js';
 import type { FeedItem } from './items.js';
 import type { EntryMark, Outcomes } from './outcomes.js';
-import { positionOf, readPosition } from './position.js';
+import { checkPosition, positionOf, readPosition } from './position.js';
 import { type ReplicaReader, RETRY_DELAY } from './replica-reader.js';
 import { OUTCOMES_SINCE } from './stored-outcomes.js';
 
@@ -20,23 +21,32 @@ const ALL_PAGES_BYTES = 16 * PAGE_BYTES;
 const MIN_PAGE_BYTES = 64 * 1024;
 /** An item counts as at least this much of a page, because it comes with its position. */
 const ITEM_BYTES = 256;
+/** A feed that is behind by so many milliseconds of log time catches up. */
+const OLD_AFTER = 1_000;
+/** @limit Bytes a millisecond that several feeds which catch up read together. */
+const CATCH_UP_RATE = 32 * 1024;
 
 /** Yields the commands after a position. An empty page says that the position is valid, and the node in contact. */
 export async function* followPages(
   reader: ReplicaReader,
   after: string | undefined,
 ): AsyncGenerator<FeedItem[], never, undefined> {
-  const mark = after === undefined ? undefined : readPosition(reader.history, after);
+  if (after !== undefined) checkPosition(after);
+  await reader.catchUp();
   const { driver } = reader;
+  const mark = after === undefined ? undefined : readPosition(reader.history, after);
   let index = mark?.index ?? 0;
   reader.followed = index;
   const close = reader.open();
   try {
-    await reader.catchUp();
     if (mark !== undefined) await verify(reader, mark);
-    for (;;) {
-      const page = await readPage(reader, index);
-      reader.followed = index = page.at(-1)?.index ?? index;
+    for (let time = mark?.time ?? 0; ; ) {
+      const { last } = driver.applier.outcomes;
+      const isOld = index < last.index && last.time - time >= OLD_AFTER;
+      const page = await (isOld ? readInTurn : readPage)(reader, index);
+      const item = page.at(-1);
+      if (item !== undefined) ({ index, time } = readPosition(reader.history, item.position));
+      reader.followed = index;
       const pause = index < driver.applier.outcomes.last.index ? 0 : driver.feedWaiters.pause;
       yield page;
       if (pause > 0) await waitFor(driver.clock, pause, reader.signal);
@@ -44,6 +54,23 @@ export async function* followPages(
     }
   } finally {
     close();
+  }
+}
+
+/** Rule 4. */
+async function readInTurn(reader: ReplicaReader, after: number): Promise<FeedItem[]> {
+  const { clock, feedWaiters } = reader.driver;
+  const release = await feedWaiters.turns.take(reader.signal);
+  const isAlone = (feedWaiters.lastInTurn ?? reader) === reader;
+  feedWaiters.lastInTurn = reader;
+  let pause = 0;
+  try {
+    const page = await readPage(reader, after);
+    if (!isAlone) pause = page.reduce((sum, { command }) => sum + ITEM_BYTES + command.length, 0) / CATCH_UP_RATE;
+    return page;
+  } finally {
+    if (pause < 1) release();
+    else clock.setTimer(pause, release);
   }
 }
 

@@ -6,13 +6,15 @@ import type { EntryMark } from './outcomes.js';
 export interface History {
   readonly cluster: ClusterId;
   readonly group: GroupId;
+  /** The end of `Configuration.origin`, or an empty text. */
+  readonly origin: string;
 }
 
-/** The format, the cluster, the group, and the entry's term, index and log time. Consumers store it. */
-const POSITION = /^1:([0-9a-f]{32}):([^:]{1,255}):(\d{1,16}):(\d{1,16}):(\d{1,16})$/;
+/** The format, the cluster, the group, its origin, and the entry's term, index and log time. Consumers store it. */
+const POSITION = /^1:([0-9a-f]{32}):([^:]{1,255}):([^:]{0,16}):(\d{1,16}):(\d{1,16}):(\d{1,16})$/;
 
-export function positionOf({ cluster, group }: History, { term, index, time }: EntryMark): string {
-  return `1:${cluster}:${group}:${term}:${index}:${time}`;
+export function positionOf({ cluster, group, origin }: History, { term, index, time }: EntryMark): string {
+  return `1:${cluster}:${group}:${origin}:${term}:${index}:${time}`;
 }
 
 /** The position of a result whose query has overlapped with commands. No feed can continue from it. */
@@ -32,8 +34,9 @@ export function checkPosition(position: unknown): RegExpExecArray {
 
 /** @throws {InvalidArgumentError | ForeignPositionError} */
 export function readPosition(history: History, position: unknown): EntryMark {
-  const [, cluster, group, term, index, time] = checkPosition(position);
+  const [, cluster, group, origin, term, index, time] = checkPosition(position);
   if (cluster !== history.cluster) throw new ForeignPositionError(`it is of cluster ${cluster}`);
   if (group !== history.group) throw new ForeignPositionError('it is of another group');
+  if (origin !== history.origin) throw new ForeignPositionError('it is of an earlier cluster with the same name');
   return { term: Number(term), index: Number(index), time: Number(time) };
 }

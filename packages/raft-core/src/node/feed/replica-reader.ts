@@ -18,7 +18,6 @@ const TRANSIENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['NOT_LEADER', 'DEA
 export class ReplicaReader {
   readonly driver: GroupDriver;
   readonly signal: AbortSignal;
-  readonly history: History;
   readonly isRemote: boolean;
   /** The index of the last command that a feed has read. */
   followed: number | undefined;
@@ -34,8 +33,13 @@ export class ReplicaReader {
       );
     this.driver = driver;
     this.signal = signal;
-    this.history = { cluster: driver.host.clusterId, group: driver.id };
     this.isRemote = isRemote;
+  }
+
+  /** Valid once this replica has caught up. */
+  get history(): History {
+    const { host, id, consensus } = this.driver;
+    return { cluster: host.clusterId, group: id, origin: consensus.state.configuration.origin?.slice(-12) ?? '' };
   }
 
   /** Counts this reader as open until the result is called. A consumer that aborts may never resume its loop. */

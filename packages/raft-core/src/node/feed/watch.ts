@@ -35,7 +35,7 @@ export async function* watchPages(
   reader: ReplicaReader,
   query: Uint8Array,
 ): AsyncGenerator<WatchedResult[], never, undefined> {
-  const { driver, history, signal } = reader;
+  const { driver, signal } = reader;
   let level: NonNullable<ReadOptions['level']> = 'linearizable';
   let last: WatchedResult | undefined;
   const close = reader.open();
@@ -45,7 +45,7 @@ export async function* watchPages(
       const { value, mark, isExact }: MarkedResult = await reader.retry((options) =>
         run(driver, query, { ...options, level }),
       );
-      const result = { value, position: isExact ? positionOf(history, mark) : INEXACT_POSITION };
+      const result = { value, position: isExact ? positionOf(reader.history, mark) : INEXACT_POSITION };
       level = { type: 'local', minIndex: mark.index };
       // The consumer may change the bytes that it gets.
       if (!isSameValue(last, result)) yield [{ ...result, value: copyBytes(value) }];

@@ -22,6 +22,13 @@ export const FEED: readonly Mutant[] = [
     'if (known.term !== term && known.time === time)',
   ),
   core(
+    'a-feed-takes-a-position-of-a-wiped-cluster',
+    EXACT,
+    'node/feed/position',
+    'origin !== history.origin',
+    '!origin',
+  ),
+  core(
     'a-feed-yields-a-dropped-retry',
     EXACT,
     'node/feed/outcomes',
