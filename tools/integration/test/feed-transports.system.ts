@@ -1,7 +1,8 @@
 // `follow` and `watch` of a node of `start`, through each transport, with its roles and groups.
+import { rejects } from 'node:assert/strict';
 import { Authority } from '@lolraft/raft-testkit/certificates';
 import { freePort, LocalCluster } from '@lolraft/tool-process-kit';
-import { createToken } from '@lolraft/transport-ws';
+import { createToken, WsClientTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { defineApp, jsonCodec, RaftAppClient, RaftClient, type RaftError, start, typedApp } from 'lolraft';
 import { describe, it } from 'mocha';
@@ -76,6 +77,15 @@ describe('follow and watch', () => {
       expect((await asReader.group('other').watch(null).next()).value?.value).to.equal(1);
       expect(await codeOf(asAdmin.group('other').follow({ after }).next())).to.equal('FOREIGN_POSITION');
     });
+
+  it("fail if a command is over the client's limit, although the connection breaks as in an outage", async () => {
+    await using cluster = new LocalCluster();
+    const node = cluster.adopt(await start({ ...cluster.options('n1'), cluster: 'feeds', app }));
+    await node.write('x'.repeat(2 ** 21 - 100));
+    const transport = new WsClientTransport({ limits: { maxMessageBytes: 2 ** 21 } });
+    await using client = new RaftClient({ transport, endpoints: node.client.addresses, timeout: 2_000 });
+    await rejects(client.follow().next(), { code: 'UNAVAILABLE' });
+  });
 
   it('are refused by a declared app', async () => {
     await using cluster = new LocalCluster();

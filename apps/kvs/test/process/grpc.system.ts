@@ -1,3 +1,4 @@
+import { rejects } from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { RaftClient } from '@lolraft/raft-client';
@@ -39,5 +40,6 @@ describe('a node with a gRPC address', function () {
     ]);
     expect(values[0]).to.deep.equal(['lol_raft_role', [{ labels: { group: 'main', role: 'leader' }, value: 1 }]]);
     expect(values[1]?.[1]).to.have.length(1);
+    await rejects(client.follow().next(), { code: 'INVALID_ARGUMENT', message: /private/ });
   });
 });

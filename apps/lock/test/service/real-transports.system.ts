@@ -1,3 +1,4 @@
+import { rejects } from 'node:assert/strict';
 import {
   decodeMessage,
   encodeMessage,
@@ -110,6 +111,7 @@ for (const kind of KINDS)
           waitOpen: true,
         });
       try {
+        await rejects(client.follow().next(), { code: 'INVALID_ARGUMENT', message: /private/ });
         for (const n of [1, 2]) {
           const opened = await call('OpenSession', proto.OpenSessionRequest, proto.OpenSessionResponse, {
             session: sessionOf(n),

@@ -18,8 +18,8 @@ const FEED_TIMEOUT = 100_000;
 const MIN_WRITES = 15;
 /** The last cluster version whose snapshots have no outcomes. Every fifth seed stays at it. */
 const WITHOUT_OUTCOMES = 10;
-/** The errors of a node that has no leader or has stopped. */
-const NODE_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNAVAILABLE', 'REMOVED', 'STORE_REFUSED']);
+/** The errors of a node that has stopped. */
+const NODE_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['REMOVED', 'STORE_REFUSED']);
 
 /** Puts a fault into a client's feed, to test the check. */
 export type Tamper = (feed: Feed<FeedItem>) => AsyncIterable<FeedItem>;
@@ -160,6 +160,7 @@ class FeedRun {
       if (this.#isAtEnd(last())) stop.abort();
     };
     this.#written.signal.addEventListener('abort', stopAtEnd, { signal: stop.signal });
+    if (node !== undefined) void this.#stopOutsideGroup(node, stop);
     const options = { after: last().after, signal: stop.signal };
     try {
       const feed = node === undefined ? this.#tamper(client.follow(options)) : this.#followAt(node, options);
@@ -179,6 +180,14 @@ class FeedRun {
       if (!(stop.signal.aborted && error instanceof RaftError && error.code === 'ABORTED')) throw error;
     } finally {
       stop.abort();
+    }
+  }
+
+  /** The feed of a node that is no member waits until the node joins, which it may never do. */
+  async #stopOutsideGroup(node: SimNode, stop: AbortController): Promise<void> {
+    while (!stop.signal.aborted) {
+      await this.#world.sleep(this.#cluster.consensus.electionTimeoutMin);
+      if (!this.#members().includes(node)) stop.abort();
     }
   }
 

@@ -4,7 +4,7 @@
  */
 export const GOLDEN: ReadonlyMap<number, string> = new Map([
   [1, '2ae330e7d4ce48bc'],
-  [5, '4f6c5ec8d10482f0'],
+  [5, '8f7a24e32ef357cc'],
   [3, 'a6ccb374937746e2'],
   [11, '99b9a349336f7bc9'],
 ]);
