@@ -295,20 +295,21 @@ describe('feeds and watches', () => {
       }
     });
 
-    it('refuses the position of an earlier cluster with the same name, members and log times', async () => {
-      const cluster = await start(1);
-      await cluster.write(1, 2);
-      const { position } = await cluster.next(cluster.node('n1').follow());
-      await cluster.wipe('n1');
-      await cluster.recordMembers();
-      await cluster.start();
-      await cluster.write(3, 4);
-      const node = cluster.node('n1');
-      const own = (await cluster.next(node.follow())).position;
-      // The log times may be equal by chance.
-      const after = [...position.split(':').slice(0, -3), ...own.split(':').slice(-3)].join(':');
-      expect(await cluster.codeOf(node.follow({ after }))).to.equal('FOREIGN_POSITION');
-    });
+    for (const maxVersion of [10, 11])
+      it(`refuses the position of an earlier cluster with the same name, at cluster version ${maxVersion}`, async () => {
+        const cluster = await start(1, () => ({ maxVersion }));
+        await cluster.write(1, 2);
+        const { position } = await cluster.next(cluster.node('n1').follow());
+        await cluster.wipe('n1');
+        await cluster.recordMembers();
+        await cluster.start();
+        await cluster.write(3, 4);
+        const node = cluster.node('n1');
+        const own = (await cluster.next(node.follow())).position;
+        // The log times may be equal by chance.
+        const after = [...position.split(':').slice(0, -3), ...own.split(':').slice(-3)].join(':');
+        expect(await cluster.codeOf(node.follow({ after }))).to.equal('FOREIGN_POSITION');
+      });
 
     it('refuses a bad position, and an app with a private log', async () => {
       const open = await start(1);
@@ -424,6 +425,29 @@ describe('feeds and watches', () => {
     await cluster.start(['n1'], { members, initial: 'new', cluster: { name: 'other', token: '' } });
     for (const feed of feeds)
       expect(await cluster.fails(feed.next(), 'the feed', 60_000)).to.include({ code: 'IDENTITY_MISMATCH' });
+  });
+
+  it('wait for a leader that is too slow for many timeouts', async () => {
+    let delay = 5_000;
+    const cluster: FeedCluster = await start(1, () => ({ app: sumApp(() => waitFor(cluster.clock, delay + 1_000)) }));
+    const client = cluster.use(new RaftClient({ ...cluster.connection(), timeout: 1_000 }));
+    const first = client.watch(Buffer.from('null')).next();
+    await cluster.done(waitFor(cluster.clock, 20_000), 'the slow time', 30_000);
+    delay = 0;
+    expect((await cluster.done(first)).done).to.equal(false);
+  });
+
+  it('fail if the client has taken a node without a leader for its cluster, and another refuses it', async () => {
+    const cluster = await start(3);
+    await cluster.stop('n1');
+    await cluster.wipe('n1');
+    await cluster.start(['n1'], { members: cluster.members, initial: 'new', cluster: { name: 'other', token: '' } });
+    await cluster.stop('n2', 'n3');
+    const feed = cluster.client().follow();
+    const failure = feed.next().catch((error: unknown) => error);
+    await cluster.done(waitFor(cluster.clock, 1_000));
+    await cluster.start(['n2', 'n3']);
+    expect(await cluster.done(failure, 'the feed', 60_000)).to.include({ code: 'IDENTITY_MISMATCH' });
   });
 
   it('fail for a group that does not exist', async () => {

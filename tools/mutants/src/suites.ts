@@ -115,6 +115,7 @@ const STAGES: Readonly<Record<string, readonly Stage[]>> = {
     ...CORE,
   ],
   'packages/raft-client': [
+    { project: 'packages/raft-client', only: /^feed\.test/, sources: /\/feeds\./ },
     { project: 'packages/raft-client', only: /^archived-writes\b/, sources: /\/archived-writes/ },
     { project: 'packages/lolraft', only: /^sharded\/start\b/, sources: /\/identity/ },
     { project: 'packages/lock-client', except: /^chaos\b/, sources: /\/leases\// },

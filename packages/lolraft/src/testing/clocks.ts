@@ -46,6 +46,7 @@ export class EventLoop {
 
 /** A clock that advances only through `step`. Its timers do not keep the process alive. */
 export class ManualClock implements Clock, AppClock {
+  readonly isManual = true;
   readonly maxSleep = Infinity;
   readonly #loop: EventLoop;
   readonly #timers = new Set<{ readonly due: number; readonly callback: () => void }>();

@@ -78,6 +78,17 @@ describe('testCluster of a RaftApp', () => {
     await feed.return();
   });
 
+  it('serves many feeds and watches while its clock stands still', async () => {
+    await using cluster = await testCluster(build(), OPTIONS);
+    const watches = Array.from({ length: 50 }, () => cluster.watch('b'));
+    await cluster.write({ id: 'a'.repeat(100_000) });
+    for (const watch of watches) await watch.next();
+    await cluster.advance('2s');
+    await cluster.write({ id: 'b' });
+    for (const watch of watches) expect((await watch.next()).value?.value).to.equal('queued');
+    for (let i = 0; i < 5; i++) expect((await cluster.follow().next()).value?.command.id).to.have.length(100_000);
+  });
+
   it('fails if the work on the leader throws', async () => {
     await using cluster = await testCluster(build(), OPTIONS);
     cluster.lead(() => Promise.reject(new Error('no such queue')));

@@ -51,6 +51,9 @@ type Method = 'Follow' | 'Watch';
 /** The errors of a client that reaches no leader. */
 const OUTAGE: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'NOT_LEADER']);
 
+/** Attempts that fail at a leader before a stream gives up. One or two may meet elections. */
+const MAX_IN_VAIN = 3;
+
 const UPGRADE = 'follow and watch need lol 0.5.0: upgrade the nodes';
 
 export function follow(deps: FeedDeps, options: FollowOptions): Feed<FeedItem> {
@@ -108,7 +111,7 @@ async function* resume(
   let node: string | undefined;
   let deadline = clock.now() + timeout;
   let failures = 0;
-  /** Attempts in a row that have failed although they found a leader. One may have met the end of an outage. */
+  /** Attempts in a row that have failed although they found a leader. */
   let inVain = 0;
   /** Why a node cannot serve the request, and the addresses that still may. */
   let search: { readonly error: RaftError; readonly left: string[] } | undefined;
@@ -129,16 +132,18 @@ async function* resume(
     if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
     if (deps.isClosed()) throw new ClosedError('the client');
     if (isServed) [search, failures, deadline] = [undefined, 0, clock.now() + timeout];
-    inVain = !isServed && deps.search.foundAt > begunAt + timeout / 2 ? inVain + 1 : 0;
+    // A timeout proves nothing, because the client or the leader may just be slow.
+    if (isServed || deps.search.foundAt <= begunAt + timeout / 2) inVain = 0;
+    else if (error.code !== 'DEADLINE_EXCEEDED') inVain++;
     const isLacking = error.code === 'POSITION_GONE' || error.code === 'METHOD_NOT_FOUND';
     const isFinal = decide(error, true) === 'fail' || (error.code === 'APP_FAILED' && !isServed);
     if (search === undefined) {
       const refusal = deps.search.refusalSince(begunAt);
       if (isLacking) [search, deadline] = [{ error, left: deps.addresses.all }, clock.now() + timeout];
       else if (isFinal) throw error;
-      else if (refusal === undefined && inVain < 2 && OUTAGE.has(error.code) && deps.search.hasFoundCluster)
+      else if (refusal === undefined && inVain < MAX_IN_VAIN && OUTAGE.has(error.code) && deps.search.hasFoundCluster)
         deadline = clock.now() + timeout;
-      else if (inVain >= 2 || clock.now() >= deadline) throw refusal ?? error;
+      else if (inVain >= MAX_IN_VAIN || clock.now() >= deadline) throw refusal ?? error;
     } else if (node !== undefined && !isFinal && error.code !== 'GROUP_NOT_FOUND' && clock.now() < deadline) {
       // An endpoint that belongs to no member may never return.
       if (!deps.addresses.isShared(node)) search.left.push(node);

@@ -301,10 +301,14 @@ export class LeaderSearch {
     return this.#cluster !== undefined;
   }
 
-  /** A node's refusal, if all that have responded since `time` refuse this client. Other nodes may be down. */
+  /**
+   * A node's refusal since `time`, unless another node of the cluster has responded too. Before the first leader, that
+   * other node may be an empty one, which the client has taken for its cluster.
+   */
   refusalSince(time: number): RaftError | undefined {
     const refusal = this.#refusal;
-    return refusal !== undefined && refusal.at >= time && this.#respondedAt < time ? refusal.error : undefined;
+    const isOutweighed = this.#respondedAt >= time && this.foundAt > -Infinity;
+    return refusal !== undefined && refusal.at >= time && !isOutweighed ? refusal.error : undefined;
   }
 
   /** Processes a node's status. Returns the leader's address if the node names another node as the leader. */

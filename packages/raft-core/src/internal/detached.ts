@@ -32,5 +32,6 @@ export function detachedClock(clock: Clock): Clock {
     setTimer: (delay, callback) => clock.setTimer(delay, () => detached(callback)),
     defer: (callback) => clock.defer(() => detached(callback)),
     ...(clock.date && { date: clock.date.bind(clock) }),
+    ...(clock.isManual && { isManual: true }),
   };
 }

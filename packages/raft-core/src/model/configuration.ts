@@ -55,7 +55,7 @@ export interface Configuration {
   readonly tokens?: TokenSkip;
   /**
    * @internal The store of the first leader. It tells apart the logs of clusters that were created with equal names and
-   * members. Absent if the group began below cluster version 11.
+   * members. Older builds set none, and drop this field.
    */
   readonly origin?: StoreId;
   /** Governs entries, snapshots and wire; raised explicitly once every member supports the new one (rule 20). */

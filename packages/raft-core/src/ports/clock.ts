@@ -13,6 +13,8 @@ export interface Clock {
   now(): number;
   /** Milliseconds since 1970. It dates removals of members, and recoveries. Default: the date of the system. */
   date?(): number;
+  /** @internal Only a test moves this clock, so a pause that leaves time for other work would not end. */
+  readonly isManual?: true;
   /** A number in [0, 1). Not for secrets. */
   random(): number;
   /** Calls `callback` once, `delay` milliseconds from now or later. Keeps the process alive until then. */

@@ -119,7 +119,7 @@ describe('a bootstrap record that the host has stored (rule 21)', () => {
     }
     net.advance(3_000);
     expect(net.leaders().map(({ id }) => id)).to.deep.equal(['a']);
-    expect(net.node('c').state.configuration).to.deep.equal(recordOf('a', 'b', 'c'));
+    expect(net.node('c').state.configuration).to.deep.equal({ ...recordOf('a', 'b', 'c'), origin: storeOf('a') });
   });
 
   it('gets no vote from a store that it does not bind', () => {
@@ -344,7 +344,8 @@ describe('the automatic bootstrap (rule 21)', () => {
       expect(net.messages('voteRequest')).to.deep.equal([]);
       net.restart('b');
       net.advance(3_000);
-      expect(net.leaders().map(({ state }) => state.configuration)).to.deep.equal([recordOf(...ids)]);
+      const record = { ...recordOf(...ids), origin: storeOf('a') };
+      expect(net.leaders().map(({ state }) => state.configuration)).to.deep.equal([record]);
     });
 
   it('does not count a member that connects again and again, but never responds', () => {

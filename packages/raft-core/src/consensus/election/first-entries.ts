@@ -1,13 +1,9 @@
-import type { Configuration } from '../../model/configuration.js';
 import { EntryKind, type Proposal } from '../../model/entry.js';
 import { RESTORE_TERM_GAP, withDueSkip } from '../../model/lead-tokens.js';
 import { configurationEntry } from '../replication/append.js';
 import { hasEntries, recordToAppend } from '../identity/bootstrap.js';
 import { initialVersion, raised, withFirstAppVersion } from '../membership/raise.js';
 import type { ConsensusState } from '../state.js';
-
-/** The first cluster version with `Configuration.origin`. Older builds would drop it. */
-const ORIGIN_SINCE = 11;
 
 const NOOP: Proposal = { kind: EntryKind.Noop, session: 0, sequence: 0, payload: new Uint8Array(0) };
 
@@ -22,15 +18,11 @@ export function firstEntries(s: ConsensusState): Proposal[] {
   const isFirst = record !== undefined && !hasEntries(s);
   const base = record ?? s.configuration;
   const next = raised(base, s.build, Math.max(isFirst ? initialVersion(s) : 0, first?.clusterVersion ?? 0));
-  const versioned = isFirst ? withOrigin(s, withFirstAppVersion(s, next)) : next;
+  const versioned = isFirst ? { ...withFirstAppVersion(s, next), origin: s.identity.store } : next;
   const configuration = withDueSkip(versioned, s.term, () => s.identity.date?.(s.identity.node) ?? 0);
   const entries = configuration === base && record === undefined ? [] : [configurationEntry(configuration)];
   if (first !== undefined) entries.push({ ...NOOP, kind: EntryKind.Command, payload: first.payload });
   return [...entries, NOOP];
-}
-
-function withOrigin({ identity }: ConsensusState, configuration: Configuration): Configuration {
-  return configuration.clusterVersion < ORIGIN_SINCE ? configuration : { ...configuration, origin: identity.store };
 }
 
 /** Whether this node, as leader, would ask its app for a command that depends on a state which is still loading. */

@@ -18,9 +18,9 @@ export class FeedWaiters {
   readonly #waiting = new Set<() => void>();
 
   /** The pause of a reader that has all that is applied. A few readers need none. */
-  get pause(): number {
+  pause(clock: Clock): number {
     const pause = this.readers.size * PAUSE_PER_READER;
-    return pause < 4 ? 0 : pause;
+    return pause < 4 || clock.isManual === true ? 0 : pause;
   }
 
   /** The indexes of the feeds that have yet to read the command at `last`. */

@@ -47,7 +47,7 @@ export async function* followPages(
       const item = page.at(-1);
       if (item !== undefined) ({ index, time } = readPosition(reader.history, item.position));
       reader.followed = index;
-      const pause = index < driver.applier.outcomes.last.index ? 0 : driver.feedWaiters.pause;
+      const pause = index < driver.applier.outcomes.last.index ? 0 : driver.feedWaiters.pause(driver.clock);
       yield page;
       if (pause > 0) await waitFor(driver.clock, pause, reader.signal);
       await reader.awaitCommand(index);
@@ -69,7 +69,7 @@ async function readInTurn(reader: ReplicaReader, after: number): Promise<FeedIte
     if (!isAlone) pause = page.reduce((sum, { command }) => sum + ITEM_BYTES + command.length, 0) / CATCH_UP_RATE;
     return page;
   } finally {
-    if (pause < 1) release();
+    if (pause < 1 || clock.isManual === true) release();
     else clock.setTimer(pause, release);
   }
 }

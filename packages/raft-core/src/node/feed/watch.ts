@@ -50,7 +50,7 @@ export async function* watchPages(
       // The consumer may change the bytes that it gets.
       if (!isSameValue(last, result)) yield [{ ...result, value: copyBytes(value) }];
       last = result;
-      await waitFor(driver.clock, Math.max(QUERY_INTERVAL, driver.feedWaiters.pause), signal);
+      await waitFor(driver.clock, Math.max(QUERY_INTERVAL, driver.feedWaiters.pause(driver.clock)), signal);
       while (!(await reader.awaitCommand(mark.index))) yield [];
     }
   } finally {

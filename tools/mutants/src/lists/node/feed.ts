@@ -26,7 +26,7 @@ export const FEED: readonly Mutant[] = [
     EXACT,
     'node/feed/position',
     'origin !== history.origin',
-    '!origin',
+    'origin === undefined',
   ),
   core(
     'a-feed-yields-a-dropped-retry',
