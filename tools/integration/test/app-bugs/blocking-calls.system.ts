@@ -1,29 +1,12 @@
 import { writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import path from 'node:path';
-import { SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
+import { until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { slowSum } from './statements.js';
 import { failure, startService } from './service.js';
+import { runsOf, type Service, underWrites } from './under-writes.js';
 
 const IDS = ['n1', 'n2', 'n3'];
-
-type Service = Awaited<ReturnType<typeof startService<'blocking'> | typeof startService<'reports'>>>;
-
-const runsOf = ({ output }: Service, what: string): number => output().split(`runs ${what}\n`).length - 1;
-
-/** No write may fail during `work`, and each counts once. */
-async function underWrites(service: Service, work: () => Promise<void>): Promise<void> {
-  const { commands, queries } = service.client;
-  let [count, isDone] = [await commands.add(), false];
-  const writes = until(async () => {
-    expect(await commands.add()).to.equal(++count);
-    return isDone;
-  }, service.output);
-  await Promise.all([writes, work().finally(() => (isDone = true))]);
-  expect(await queries.count()).to.equal(count);
-}
 
 /** The call blocks its node until `refusal` has resolved with the text of its error. */
 async function expectOneNode(
@@ -38,24 +21,6 @@ async function expectOneNode(
   });
   expect(runsOf(service, file), name).to.equal(1);
   service.cluster.check();
-}
-
-/** The rows whose sum takes that much processor time, which does not depend on the load of the machine. */
-function rowsFor(milliseconds: number): number {
-  type Open = new (file: string) => { exec(sql: string): void; close(): void };
-  const binding = createRequire(import.meta.url)(SQLITE_BINDING) as Open & { DatabaseSync?: Open };
-  const database = new (binding.DatabaseSync ?? binding)(':memory:');
-  try {
-    for (let rows = 100_000; ; rows *= 2) {
-      const start = process.cpuUsage();
-      database.exec(slowSum(rows));
-      const { user, system } = process.cpuUsage(start);
-      const used = (user + system) / 1_000;
-      if (used >= milliseconds / 10) return Math.round((rows * milliseconds) / used);
-    }
-  } finally {
-    database.close();
-  }
 }
 
 describe('a call that blocks its node', function () {
@@ -100,28 +65,6 @@ describe('a call that blocks its node', function () {
     await expectOneNode(service, 'result', (file) => failure(queries.blockInResult(file)));
   });
 
-  describe('in a statement that cannot be stopped', () => {
-    for (const kind of ['command', 'query'])
-      it(`blocks one node and ends no process, as a ${kind} that a follower forwards`, async () => {
-        // Well above each limit and the election timeout, and well below the grace.
-        const rows = rowsFor(2_500);
-        await using service = await startService('reports', IDS, { scheme: 'wss' });
-        const { cluster, client } = service;
-        await underWrites(service, async () => {
-          const leader = await until(async () => (await client.client.status()).leader, 'a leader');
-          const follower = IDS.find((id) => id !== leader)!;
-          cluster.file(`${follower}.call`, JSON.stringify({ kind, rows }));
-          cluster.node(follower).process!.kill('SIGUSR2');
-          const [outcome] = await service.logged(/own call of .*/, follower);
-          expect(outcome).to.match(new RegExp(`(TIME_LIMIT_EXCEEDED|FUNCTION_SUSPENDED) the ${kind} sum`));
-          // The blocked node responds only once its statement has ended.
-          for (const address of cluster.addresses) await client.client.status(address);
-        });
-        expect(runsOf(service, `the sum of ${rows}`), service.output()).to.equal(1);
-        cluster.check();
-      });
-  });
-
   for (const options of [
     { scheme: 'grpcs', role: 'write' },
     { scheme: 'grpc', role: 'admin' },
@@ -141,16 +84,6 @@ describe('a call that blocks its node', function () {
     writeFileSync(file, '');
     await Promise.allSettled([result]);
     expect(service.output()).to.include('may not notify the members').and.not.to.include('so this node refuses');
-  });
-
-  it('ends only that process if it never returns, and is logged with its stack', async () => {
-    await using service = await startService('blocking', IDS, { scheme: 'wss' });
-    await underWrites(service, async () => {
-      expect(await failure(service.client.commands.spin())).to.include('FUNCTION_SUSPENDED the command spin');
-      await service.supervise(until(() => service.restarts > 0, service.output));
-    });
-    expect([runsOf(service, 'spin'), service.restarts]).to.deep.equal([1, 1]);
-    expect(service.output()).to.match(/the command spin at index \d+ .* This process ends.*\n +at countTo/);
   });
 
   it('is announced before its limit if it fills the heap', async () => {
