@@ -64,6 +64,10 @@ const modulesPlugin = (app, folder) => ({
   name: 'modules',
   setup(bundler) {
     bundler.onResolve({ filter: /^long$/ }, () => ({ path: 'long', namespace: 'nothing' }));
+    // ws does not declare that its modules have no side effects, so a client would get its server too.
+    bundler.onResolve({ filter: /^\.\/lib\/[\w-]+\.js$/ }, ({ path: name, resolveDir }) =>
+      path.basename(resolveDir) === 'ws' ? { path: path.join(resolveDir, name), sideEffects: false } : undefined,
+    );
     bundler.onLoad({ filter: /.*/, namespace: 'nothing' }, () => ({ contents: 'module.exports = undefined;' }));
     bundler.onLoad({ filter: /[\\/](packages|apps)[\\/][^\\/]+[\\/]dist[\\/].*\.js$/ }, ({ path: file }) => {
       const contents = readFileSync(file, 'utf8').replaceAll(

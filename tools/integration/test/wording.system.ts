@@ -88,8 +88,12 @@ describe('with other wording of the messages', () => {
       }
       const remedyOf = (error: RaftError & Failure) => lol.waitingErrorProblem('n2', lol.byHand('initialize'), error);
 
-      /** Starts only the transport of a node. n1 dials n2. */
-      async function listen(id: string, { of = 'a'.repeat(32), days = 1 }, handlers?: Partial<TransportHandlers>) {
+      /** Starts only the transport of a node. By default, n1 dials n2. */
+      async function listen(
+        id: string,
+        { of = 'a'.repeat(32), days = 1, dials = id === 'n1' },
+        handlers?: Partial<TransportHandlers>,
+      ) {
         const transport = transportOf(id, {
           tls: tlsOf(id, days),
           access: { tokens: [], certificates: [], anonymous: undefined },
@@ -117,7 +121,7 @@ describe('with other wording of the messages', () => {
             ...handlers,
           },
         );
-        if (id === 'n1') transport.setPeers(new Map([[nodeId('n2'), addressOf('n2')]]));
+        if (dials) transport.setPeers(new Map([[nodeId('n2'), addressOf('n2')]]));
         return transport;
       }
 
@@ -133,7 +137,8 @@ describe('with other wording of the messages', () => {
       });
 
       it('advises a role if a member denies a waiting node access', async () => {
-        await listen('n1', {});
+        // A node joins the cluster of a member that denies it access and dials it.
+        await listen('n1', { dials: false });
         expect(remedyOf(await waitingError('n1', { credential: 'unknown' })).advice).to.include('n2 THE  ROLE  READ');
       });
 
