@@ -164,7 +164,8 @@ for (const storage of STORAGE_NAMES)
 
       it('skip: a command that the app cannot apply, on every member, and the cluster goes on', async () => {
         await write('one');
-        const { clusterId } = await cluster.leaderStatus();
+        const { clusterId, lastIndex } = await cluster.leaderStatus();
+        await everywhere(lastIndex);
         await using client = cluster.client();
         await client.write(bytes('poison'), { timeout: 2_000 }).then(
           () => expect.fail('it was applied'),
@@ -176,6 +177,10 @@ for (const storage of STORAGE_NAMES)
         const [failure = ''] = failures();
         const [, index = '', checksum = ''] = /at index (\d+) \(checksum (\w+)\)/.exec(failure) ?? [];
         const checked = ['--checksum', checksum];
+        await until(
+          () => cluster.running.every((node) => node.group('main').status().lastIndex >= Number(index)),
+          'all have it',
+        );
         await stopAll();
 
         const refusal = async (id: string, ...args: string[]): Promise<string> => {

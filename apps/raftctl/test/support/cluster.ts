@@ -137,7 +137,13 @@ export class TestCluster extends MemoryCluster<RaftHost, Joining> {
       cluster: { ...defaults.cluster, initialVersion: this.initialVersion },
       ...(cluster !== undefined && { cluster: { id: cluster }, initial: 'existing', members: [] }),
       groups: Object.fromEntries(this.groups.map((group) => [group, { app: this.app(directory ?? '') }])),
-      consensus: { electionTimeoutMin: ELECTION_MS, electionTimeoutMax: ELECTION_MS + 200, heartbeatInterval: 100 },
+      consensus: {
+        electionTimeoutMin: ELECTION_MS,
+        electionTimeoutMax: ELECTION_MS + 200,
+        heartbeatInterval: 100,
+        // A leader that stops at a command has then sent it to all followers.
+        appendDelay: 0,
+      },
       storage: directory === undefined ? defaults.storage : await this.#open(directory),
       services: (host) => [new MetricsService(host).mounted, groupRecoveryService(host)],
       snapshots: directory === undefined ? new MemorySnapshots() : new FsSnapshots(path.join(directory, 'snapshots')),

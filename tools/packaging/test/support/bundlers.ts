@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, renameSync, symlinkSync } from 'node:fs';
+import { mkdirSync, renameSync, symlinkSync } from 'node:fs';
 import path from 'node:path';
 import { freePort } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -10,7 +10,6 @@ import { Project } from './project.js';
 import { copyPackages } from './scripts.js';
 
 const BINS = ['tools/packaging', '.'].map((folder) => path.join(root, folder, 'node_modules/.bin')).join(':');
-const SQLITE = 'node_modules/@lolraft/app-sqlite';
 
 /** Installs a package of another maker. */
 function link(name: string, project: Project): void {
@@ -72,7 +71,8 @@ export function testBundlers(bundlers: Record<string, string>): void {
         expect(await server.sh(start).catch(String)).to.match(/Cannot find module.*install better-sqlite3/);
         link('better-sqlite3', server);
         expect(await server.sh(start).catch(String)).to.match(/Cannot find module.*install @lolraft\/app-sqlite/);
-        cpSync(installed.path(SQLITE), server.path(SQLITE), { recursive: true });
+        // With its dependencies, which the thread of a slow migration loads.
+        await copyPackages(['@lolraft/app-sqlite'], server.folder);
         expect(await server.sh(start)).to.equal('total: 21\n');
         expect(await server.sh(start)).to.equal('total: 42\n');
         using elsewhere = new Project();
