@@ -11,6 +11,7 @@ import { goClient } from './modes/go-client.js';
 import { goals } from './modes/goals.js';
 import { groups } from './modes/groups.js';
 import { handover } from './modes/handover.js';
+import { libraries } from './modes/libraries.js';
 import { links } from './modes/links.js';
 import { lock } from './modes/lock.js';
 import { migrations } from './modes/migrations.js';
@@ -59,6 +60,7 @@ async function main(): Promise<void> {
     else if (options.repair !== undefined || options.split !== undefined) await shards(options);
     else if (options.goClient) await goClient(options);
     else if (options.lock !== undefined) await lock(available(options), options, options.lock);
+    else if (options.libraries !== undefined) await libraries(options, options.libraries);
     else if (options.goals !== undefined) await goals(options, options.goals);
     else if (options.links !== undefined) await links(options, options.links);
     else if (options.writes !== undefined) await writes(options, options.writes);

@@ -42,6 +42,9 @@ export type LinksPart = (typeof LINKS_PARTS)[number];
 const LINK_SIDES = ['ws', 'grpc', 'etcd'] as const;
 export type LinkSide = (typeof LINK_SIDES)[number];
 
+const LIBRARY_SIDES = ['bare', 'start', 'client', 'grpc', 'rocksdb', 'older', 'hashicorp', 'dragonboat'] as const;
+export type LibrarySide = (typeof LIBRARY_SIDES)[number];
+
 const LOCK_PARTS = ['free', 'waiters', 'sessions'] as const;
 export type LockPart = (typeof LOCK_PARTS)[number];
 
@@ -122,6 +125,8 @@ export interface BenchOptions {
   readonly split: number | undefined;
   /** Measure kvs and etcd with etcd's own client for Go. */
   readonly goClient: boolean;
+  /** If set, compares these ways to call lol, and these other Raft libraries. */
+  readonly libraries: readonly LibrarySide[] | undefined;
   /** If set, measures these uses of the lock service, beside etcd's mutex. */
   readonly lock: readonly LockPart[] | undefined;
   /** The one of those that runs now. No flag sets it. */
@@ -185,11 +190,13 @@ export const USAGE = `npm run bench -- [options]
   --archive-days DAYS        continuous backup after DAYS of steady writes: objects, requests, blocks, write rate
   --go-client                kvs and etcd by etcd's own client for Go, which is compiled first
   --lock [PARTS]             the lock service and etcd's mutex: all, or a list of ${LOCK_PARTS.join(', ')}
+  --libraries [SIDES]        lol as a library, beside others, in 5 rounds of 3 s, after 5 s: all, or a list of
+    ${LIBRARY_SIDES.join(', ')}
   --overview                 all of it in one table: loads, restarts, memory, commands; takes some ten minutes
   --goals PARTS              ratios: all, or a list of these:
     ${GOALS_PARTS.slice(0, 9).join(', ')},
     ${GOALS_PARTS.slice(9).join(', ')}
-  --against COMMIT|DIR       with --goals: the older build, as a commit or a built checkout (${DEFAULT_AGAINST})
+  --against COMMIT|DIR       with --goals or --libraries: the older build, a commit or a built checkout (${DEFAULT_AGAINST})
   --links [PARTS]            long and slow links: all, or a list of ${LINKS_PARTS.join(', ')}
   --sides LIST               with --links: all, or a list of ${LINK_SIDES.join(', ')}
   --writes PARTS             costs of writes: all, or a list of ${WRITES_PARTS.join(', ')}
@@ -234,6 +241,7 @@ const OPTIONS = {
   migrations: { type: 'string' },
   'go-client': { type: 'boolean' },
   lock: { type: 'string' },
+  libraries: { type: 'string' },
   overview: { type: 'boolean' },
   goals: { type: 'string' },
   against: { type: 'string' },
@@ -267,6 +275,7 @@ const COMPATIBLE: Readonly<Record<string, readonly string[]>> = {
   goals: ['snapshots', 'against', 'duration', 'warmup', 'rounds', 'data', 'json'],
   migrations: ['rounds', 'data', 'json'],
   lock: ['target', 'profile', 'concurrency', 'duration', 'warmup', 'rounds', 'data', 'json'],
+  libraries: ['against', 'duration', 'warmup', 'rounds', 'data', 'json'],
   links: ['sides', 'rounds', 'data', 'json'],
   writes: ['snapshots', 'sqlite-mb', 'sqlite-bundle', 'duration', 'warmup', 'rounds', 'data', 'json'],
 };
@@ -283,6 +292,7 @@ const IMPLIED: Readonly<Record<string, string>> = {
   '--profile': '',
   '--links': 'all',
   '--lock': 'all',
+  '--libraries': 'all',
   '--migrations': String(MIGRATION_ROWS),
 };
 
@@ -308,7 +318,10 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const isApp = values.app === true || hasModule || days !== undefined;
   const writes = values.writes === undefined ? undefined : partsOf('--writes', values.writes, WRITES_PARTS);
   const goals = values.goals === undefined ? undefined : partsOf('--goals', values.goals, GOALS_PARTS);
-  if (values.against !== undefined && goals === undefined) throw new UsageError('--against needs --goals');
+  const libraries =
+    values.libraries === undefined ? undefined : partsOf('--libraries', values.libraries, LIBRARY_SIDES);
+  if (values.against !== undefined && (goals ?? libraries) === undefined)
+    throw new UsageError('--against needs --goals or --libraries');
   const links = values.links === undefined ? undefined : partsOf('--links', values.links, LINKS_PARTS);
   if (values.sides !== undefined && links === undefined) throw new UsageError('--sides needs --links');
   if (values.snapshots !== undefined && (goals ?? writes ?? days) === undefined)
@@ -318,10 +331,11 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
   const lol = lock !== undefined ? 'lock' : isApp ? 'app' : 'kvs';
   const concurrency =
     lock !== undefined ? '1,256' : hasModule || days !== undefined ? '64' : isApp ? '64,256' : '1,16,64,256';
-  const duration = writes === undefined ? 10 : 3;
-  const rounds = (goals ?? links ?? lock) !== undefined ? 3 : days === undefined ? 2 : 9;
+  const duration = (writes ?? libraries) === undefined ? 10 : 3;
+  const rounds = libraries !== undefined ? 5 : (goals ?? links ?? lock) !== undefined ? 3 : days === undefined ? 2 : 9;
   // `start` sets no flags of V8, unlike kvs, so V8 takes longer to optimize its code.
-  const warmup = goals !== undefined ? 25 : isApp || (writes ?? lock) !== undefined ? 15 : 2;
+  const warmup =
+    libraries !== undefined ? 5 : goals !== undefined ? 25 : isApp || (writes ?? lock) !== undefined ? 15 : 2;
   if (values['sqlite-mb'] !== undefined && writes?.some((part) => /^sqlite-(size|restore)$/.test(part)) !== true)
     throw new UsageError('--sqlite-mb needs --writes sqlite-size or sqlite-restore');
   if (values['sqlite-bundle'] === true && writes === undefined) throw new UsageError('--sqlite-bundle needs --writes');
@@ -401,6 +415,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | 'help' {
     archiveDays: days === undefined ? undefined : numberIn('--archive-days', days, { min: 1, max: 365, whole: true }),
     goClient: values['go-client'] === true,
     lock,
+    libraries,
     overview: values.overview === true,
     writes,
     goals,

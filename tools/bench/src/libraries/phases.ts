@@ -1,0 +1,45 @@
+// The loads that each library gets, one after another, on a new cluster.
+
+export interface Phase {
+  /** Absent for a warm-up, which is not reported. */
+  readonly name?: string;
+  readonly bytes: number;
+  readonly concurrency: number;
+  readonly milliseconds: number;
+}
+
+/** What a member prints after a phase, behind `RESULT`. */
+export interface PhaseResult {
+  /** Writes a second. */
+  readonly rate: number;
+  /** Milliseconds. */
+  readonly p99: number;
+}
+
+export const RESULT = 'result ';
+
+const [SMALL, LARGE] = [256, 16 * 1024];
+
+/** `duration` and `warmup` are seconds. A library in Go needs no warm-up, and gets a short one. */
+export function phasesOf(duration: number, warmup: number, needsWarmup: boolean): Phase[] {
+  const warmUp = (concurrency: number): Phase => ({
+    bytes: SMALL,
+    concurrency,
+    milliseconds: Math.max(100, Math.ceil(1_000 * (needsWarmup ? warmup : Math.min(warmup, 1)))),
+  });
+  const measured = (bytes: number, concurrency: number, note = ''): Phase => ({
+    name: `${bytes === LARGE ? '16 KiB' : '256 B'}, ${concurrency}${note}`,
+    bytes,
+    concurrency,
+    milliseconds: Math.ceil(1_000 * duration),
+  });
+  return [
+    measured(SMALL, 256, ', cold'),
+    warmUp(256),
+    measured(SMALL, 256),
+    // V8 optimizes the code that runs once for each batch only after many batches.
+    warmUp(4),
+    ...[16, 1].map((concurrency) => measured(SMALL, concurrency)),
+    ...[1, 16, 64, 256].map((concurrency) => measured(LARGE, concurrency)),
+  ];
+}
