@@ -19,7 +19,7 @@ import type { ReplicaReader } from './replica-reader.js';
 const QUERY_INTERVAL = 10;
 /** @limit Milliseconds for which the first query of a watch may keep a node from applying commands. */
 const MAX_PAUSE = 2_000;
-/** Below that limit, a pause ends after twice the time of the first run and this margin: a query may await a command. */
+/** Below that limit, a pause lasts at most twice the first run plus this margin: a query may await a command. */
 const PAUSE_MARGIN = 100;
 
 interface MarkedResult {
