@@ -184,14 +184,25 @@ describe('a time limit', () => {
       current: () => ({ traceparent: `00-${'1'.repeat(32)}-${'1'.repeat(16)}-01` }),
       span(_, run) {
         events.push('start');
-        run((error) => void events.push((error as AppError).appCode));
+        run((error) => void events.push((error as AppError).message));
       },
     };
     await using cluster = new AppCluster(defineApp({ ...changes, tracer }), 1);
     cluster.replicaOptions = { incidents: new Incidents(undefined) };
     await cluster.start();
+    const error = await rejection(cluster.client.commands.loop());
+    expect(events).to.deep.equal(['start', error.message]);
+    expect(error.appCode).to.equal('TIME_LIMIT_EXCEEDED');
+  });
+
+  it('keeps its message in the response that the session stores for a retry', async () => {
+    await using cluster = new AppCluster(changes, 1);
+    cluster.replicaOptions = { incidents: new Incidents(undefined) };
+    await cluster.start();
     await rejection(cluster.client.commands.loop());
-    expect(events).to.deep.equal(['start', 'TIME_LIMIT_EXCEEDED']);
+    let snapshot = '';
+    for await (const piece of (await cluster.save())()) snapshot += Buffer.from(piece).toString('latin1');
+    expect(snapshot).to.include('the command loop has exceeded its time limit');
   });
 
   it('keeps a timer that is refused for the inputs of others', async () => {

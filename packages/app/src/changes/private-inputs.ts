@@ -5,13 +5,18 @@
 //    spans and the responses that sessions store have a fixed text instead. Only the waiting caller gets the message.
 // 3. The hash of an input with an idempotency key is salted with that key, which the log does not have.
 import { AppError } from '@lolraft/raft-core';
-import { bugError, VERSION_PENDING } from '../errors.js';
+import { bugError, FUNCTION_SUSPENDED, isUnexpected, LIMIT_EXCEEDED, VERSION_PENDING } from '../errors.js';
 import type { Outcome } from '../machine/evaluate.js';
 import { asStored } from '../machine/idempotency.js';
 import type { Entry } from '../machine/messages.js';
 import type { Tasks } from '../machine/tasks.js';
 
 type Failure = Pick<AppError, 'appCode'> & { readonly data?: unknown };
+
+/** Rule 2. The messages of the time limits name only the function, and a slow call is often sent again. */
+export function mayQuoteInput(error: AppError): boolean {
+  return isUnexpected(error) && error.appCode !== LIMIT_EXCEEDED && error.appCode !== FUNCTION_SUSPENDED;
+}
 
 /** Rule 2. The paths of a schema's issues go too, because they may be keys of the input. */
 export function withoutMessage({ appCode, data }: Failure, name: string): AppError {
