@@ -12,3 +12,4 @@ export { packBatches } from './pack.js';
 export { rename, renameSync } from './rename.js';
 export { syncDirectory } from './retrying.js';
 export { syncHandle } from './sync-handle.js';
+export { allocateYoungGarbage } from './young-garbage.js';

@@ -17,7 +17,13 @@ import {
   type StoreIdentity,
 } from '@lolraft/raft-core';
 import { errorMessage } from '@lolraft/raft-core/internal';
-import { isRefusal, readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
+import {
+  allocateYoungGarbage,
+  isRefusal,
+  readNotesFile,
+  writeIdentityFile,
+  writeNotesFile,
+} from '@lolraft/storage-kit/internal';
 import { compactionFailure, CompactionMonitor } from './compaction-monitor.js';
 import type { SlotChange } from './files/hard-state-file.js';
 import { RocksSpaceGuard } from './files/space.js';
@@ -131,6 +137,7 @@ export class RocksStorage implements RaftStorage {
   }
 
   async write(writes: readonly GroupWrite[]): Promise<void> {
+    allocateYoungGarbage(writes);
     await this.#exclusively(() => this.#write(writes));
   }
 

@@ -17,7 +17,13 @@ import {
   type StoreIdentity,
 } from '@lolraft/raft-core';
 import { SpaceGuard, isOutOfDescriptors } from '@lolraft/storage-kit';
-import { isRefusal, readNotesFile, writeIdentityFile, writeNotesFile } from '@lolraft/storage-kit/internal';
+import {
+  allocateYoungGarbage,
+  isRefusal,
+  readNotesFile,
+  writeIdentityFile,
+  writeNotesFile,
+} from '@lolraft/storage-kit/internal';
 import { DelayedTask } from './delayed-task.js';
 import { adviceFor, Failure } from './failure.js';
 import { LockRemovedError } from './files/directory-lock.js';
@@ -126,6 +132,7 @@ export class WalStorage implements RaftStorage {
   }
 
   async write(writes: readonly GroupWrite[]): Promise<void> {
+    allocateYoungGarbage(writes);
     await this.#exclusively(() => this.#write(writes));
   }
 

@@ -5,6 +5,21 @@ import { writeProposal } from './entry-writer.js';
 
 /** Enough for the proposals of a typical turn. `clear` releases a larger buffer. */
 const KEPT_BYTES = 256 * 1024;
+/** A draft takes the spare buffer if it needs more than the first size. `clear` keeps one up to the second. */
+const [MIN_SPARE_BYTES, MAX_SPARE_BYTES] = [16 * 1024, 8 * 1024 * 1024];
+
+/**
+ * The large buffer that a draft has last released, unless another has taken it. Without it, a busy leader would grow a
+ * new one in each turn, which starts full collections. No batch shares its bytes, because `place` copies them.
+ */
+let spare: Uint8Array<ArrayBuffer> | undefined;
+
+function allocate(needed: number, wanted: number): Uint8Array<ArrayBuffer> {
+  const buffer = spare;
+  if (buffer === undefined || needed <= MIN_SPARE_BYTES || needed > buffer.length) return new Uint8Array(wanted);
+  spare = undefined;
+  return buffer;
+}
 
 /**
  * Proposals packed as entries that have no index, term or time yet. The caller may reuse a payload's memory
@@ -38,7 +53,7 @@ export class EntryDraft {
 
   #reserve(bytes: number): void {
     if (bytes <= this.#bytes.length) return;
-    const grown = new Uint8Array(Math.max(bytes, 2 * this.#bytes.length));
+    const grown = allocate(bytes, Math.max(bytes, 2 * this.#bytes.length));
     grown.set(this.#bytes.subarray(0, this.byteLength));
     this.#bytes = grown;
     this.#view = new DataView(grown.buffer);
@@ -79,6 +94,7 @@ export class EntryDraft {
   clear(): void {
     this.#offsets = [0];
     if (this.#bytes.length <= KEPT_BYTES) return;
+    if (this.#bytes.length <= MAX_SPARE_BYTES) spare = this.#bytes;
     this.#bytes = new Uint8Array(0);
     this.#view = new DataView(this.#bytes.buffer);
   }

@@ -49,6 +49,26 @@ describe('EntryDraft', () => {
     batch.verify();
   });
 
+  it('lets drafts take turns with a large buffer, which reaches no batch and no other open draft', () => {
+    const drafts = [new EntryDraft(), new EntryDraft()];
+    const placed: [EntryBatch, Proposal][] = [];
+    for (let turn = 0; turn < 4; turn++) {
+      // Each turn is shorter, so the buffer has old bytes behind it.
+      const proposals = drafts.map((_, i) => command(600_000 - 100_000 * turn, 1 + 2 * turn + i));
+      for (const [i, draft] of drafts.entries()) {
+        const payload = proposals[i]!.payload.slice();
+        draft.add({ ...proposals[i]!, payload });
+        payload.fill(0xff);
+      }
+      for (const [i, draft] of drafts.entries()) {
+        placed.push([draft.place(1, 1, 1, 0), proposals[i]!]);
+        draft.clear();
+      }
+    }
+    for (const [batch, each] of placed)
+      expect(Buffer.compare(batch.bytes, EntryBatch.pack(1, 1, 0, [each]).bytes)).to.equal(0);
+  });
+
   it('counts the entries that begin within a byte limit', () => {
     const draft = EntryDraft.of([command(10), command(10), command(10)]);
     const size = ENTRY_HEADER_BYTES + 10;

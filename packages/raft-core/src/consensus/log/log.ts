@@ -3,6 +3,11 @@ import { invariant } from '../../model/errors.js';
 import { pushCompact } from '../push-compact.js';
 import { LogSize, splitBatch } from './log-size.js';
 
+/** Whether joining this batch with others would cost more, by its copy, than another message or call of the app. */
+function isLarge({ byteLength, count }: Batch): boolean {
+  return byteLength >= 64 * 1024 && byteLength >= count * 4096;
+}
+
 /** Consecutive entries of one term, from `index` on. */
 export interface TermRun {
   readonly index: number;
@@ -287,7 +292,7 @@ export class RaftLog {
 
   /**
    * Returns cached entries from `from`, limited by `to` and `maxBytes`, but at least one. Returns `undefined` if
-   * `from` is not cached. Entries from one batch are not copied; several batches are concatenated.
+   * `from` is not cached. Entries from one batch are not copied; several small ones are concatenated.
    */
   cached(from: number, to: number, maxBytes: number): Batch | undefined {
     let at = this.#find(from);
@@ -295,12 +300,12 @@ export class RaftLog {
     const first = (this.#cache[at] as Batch).take(from, to, maxBytes);
     let size = first.byteLength;
     let end = first.lastIndex;
-    if (end >= to || end < (this.#cache[at] as Batch).lastIndex) return first;
+    if (end >= to || isLarge(first) || end < (this.#cache[at] as Batch).lastIndex) return first;
     const parts = [first];
     for (at++; at < this.#cache.length && end < to; at++) {
       const batch = this.#cache[at] as Batch;
       const remainingBytes = maxBytes - size;
-      if (batch.sizeOf(batch.firstIndex) > remainingBytes) break;
+      if (isLarge(batch) || batch.sizeOf(batch.firstIndex) > remainingBytes) break;
       const part = batch.take(batch.firstIndex, to, remainingBytes);
       parts.push(part);
       size += part.byteLength;

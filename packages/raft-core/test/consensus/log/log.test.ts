@@ -127,6 +127,14 @@ describe('the log of the core', () => {
     expect(log.termAt(1), 'terms are known for evicted entries too').to.equal(1);
   });
 
+  it('copies no batch of large entries to join it with others', () => {
+    const log = new RaftLog({ index: 0, term: 0, time: 0 }, 1e9);
+    const large = EntryBatch.pack(3, 1, 0, [command('x'.repeat(100_000))]);
+    for (const batch of [pack(1, 1, 1), pack(2, 1, 1), large, pack(4, 1, 1)]) log.append(batch, batch.firstIndex);
+    expect(log.cached(1, 4, 1e9)?.lastIndex).to.equal(2);
+    expect(log.cached(3, 4, 1e9)).to.equal(large);
+  });
+
   it('rejects gaps and decreasing terms', () => {
     const log = new RaftLog({ index: 0, term: 0, time: 0 }, 1e9);
     log.append(pack(1, 3, 1), 1);
