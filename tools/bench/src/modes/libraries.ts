@@ -22,7 +22,8 @@ export async function libraries(options: BenchOptions, sides: readonly LibrarySi
     const all: { readonly library: Library; readonly rounds: Map<string, PhaseResult[]> }[] = [];
     for (const side of sides) all.push({ library: await prepare(side, folder.path, options), rounds: new Map() });
     for (let round = 1; round <= options.rounds; round++)
-      for (const { library, rounds } of all) {
+      // The order changes, because the writes of one side may slow the disk for the next.
+      for (const { library, rounds } of round % 2 === 1 ? all : all.toReversed()) {
         const phases = phasesOf(options.duration, options.warmup, library.needsWarmup);
         const results = await runRound(library, phases, options.data);
         const named = results.flatMap((result, i) => (phases[i]?.name === undefined ? [] : { ...phases[i], result }));
