@@ -184,15 +184,14 @@ describe('a time limit', () => {
       current: () => ({ traceparent: `00-${'1'.repeat(32)}-${'1'.repeat(16)}-01` }),
       span(_, run) {
         events.push('start');
-        run((error) => void events.push((error as AppError).message));
+        run((error) => void events.push((error as AppError).appCode, (error as AppError).message));
       },
     };
     await using cluster = new AppCluster(defineApp({ ...changes, tracer }), 1);
     cluster.replicaOptions = { incidents: new Incidents(undefined) };
     await cluster.start();
     const error = await rejection(cluster.client.commands.loop());
-    expect(events).to.deep.equal(['start', error.message]);
-    expect(error.appCode).to.equal('TIME_LIMIT_EXCEEDED');
+    expect(events).to.deep.equal(['start', 'TIME_LIMIT_EXCEEDED', error.message]);
   });
 
   it('keeps its message in the response that the session stores for a retry', async () => {
