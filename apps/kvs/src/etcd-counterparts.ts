@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { environmentName } from '@lolraft/cli/serve/internal';
 
-/** The table in docs/reference/etcd.md has the same rows. */
+/** The advice for each refused flag of etcd. The table in docs/reference/etcd.md has the same rows. */
 const COUNTERPARTS: readonly (readonly [flags: readonly string[], advice: string])[] = [
   [['--advertise-client-urls'], 'use --etcd-members, which lists all members'],
   [['--listen-peer-urls'], 'use --listen, with one host and port'],
@@ -56,7 +56,7 @@ export function etcdVariables(environment: NodeJS.ProcessEnv, flags: readonly st
   return names.filter((name) => environment[name] !== undefined).sort();
 }
 
-/** Undefined unless this is a data directory of etcd, or its folder `member`. */
+/** Explains how to import a data directory of etcd, or its folder `member`. Undefined for any other directory. */
 export function explainEtcdDirectory(directory: string): string | undefined {
   if (!['member/snap/db', 'snap/db'].some((each) => existsSync(path.resolve(directory, each)))) return undefined;
   return (

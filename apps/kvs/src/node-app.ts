@@ -64,7 +64,7 @@ export interface KvsSettings extends PortSettings {
 }
 
 const NO_URLS: ReadonlyMap<string, string> = new Map();
-/** The HTTP server has already authorized the caller. */
+/** The context of a call by this node itself. The HTTP server has already authorized the caller. */
 const OWN_CALL = { traceparent: undefined, credential: undefined, forwarded: false, isLocal: true } as const;
 const OWN_CALL_MS = 10_000;
 const MAX_REPLICAS = 15;
@@ -110,7 +110,7 @@ export const KVS_BACKUP: AppBackup = {
   },
 };
 
-/** For a new store that begins with this many shards. The result of `restored` is the input of `forFirstGroup`. */
+/** Restores a backup into a new store with this many shards. The result of `restored` goes to `forFirstGroup`. */
 function shardedBackup(shards: number): AppBackup {
   return {
     ...KVS_BACKUP,
@@ -148,7 +148,7 @@ function placementOf(input: RawSettings): { readonly replicas: number | undefine
   return { replicas, zone };
 }
 
-/** Also accepts a URL, as etcd does. Its scheme must match whether the port has a TLS certificate. */
+/** Parses `etcdListen`. As in etcd, it may be a URL, whose scheme must match whether the port has a certificate. */
 function etcdListenOf(input: RawSettings): string | undefined {
   const value = text(input, 'etcdListen');
   if (value === undefined || !/^https?:/.test(value)) return value;
@@ -199,7 +199,7 @@ const ETCD_ALIASES = [
   { flag: '--quota-backend-bytes <bytes>', key: 'quotaBytes' },
 ] as const;
 
-/** After a move from etcd, a port would otherwise lose its TLS and its client certificates without a sign. */
+/** Warns that etcd's variables are ignored, or a port could lose its TLS and client certificates unnoticed. */
 function warnOfEtcdVariables(): void {
   const flags = ['--data-dir', ...[...ETCD_ALIASES, ...PORT_SETTINGS].map(({ flag }) => flag)];
   const names = etcdVariables(process.env, flags);

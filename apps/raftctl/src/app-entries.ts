@@ -7,7 +7,7 @@ import { valueToJson } from './json-values.js';
 export interface ShownEntry
   extends Pick<LogRecord, 'name' | 'timer' | 'shardKey' | 'inputLength' | 'error' | 'migrations'> {
   readonly date: string;
-  /** JSON. Undefined if the command has none, or if the log lacks it. */
+  /** The input, as JSON. Undefined if the command has none, or if the log lacks it. */
   readonly input?: unknown;
   /** Only for an entry that runs no command: its type and fields. */
   readonly operation?: { readonly type: string };
@@ -20,7 +20,7 @@ export function shownCommand(command: Omit<LogRecord, 'index'>): ShownEntry {
   return { date: dateText(date), name, input: inputJson(input), inputLength, timer, shardKey, error, migrations };
 }
 
-/** Undefined unless the payload is an entry of a declared app. */
+/** Decodes an entry for display. Returns undefined unless the payload is an entry of a declared app. */
 export function shownEntry(payload: Uint8Array, outcome: EntryOutcome): ShownEntry | undefined {
   const entry = readEntry(payload);
   if (entry === undefined) return undefined;
@@ -37,7 +37,7 @@ export function shownEntry(payload: Uint8Array, outcome: EntryOutcome): ShownEnt
   };
 }
 
-/** The date, the name and the input. */
+/** The table cells of an entry: its date, name and input. */
 export function entryCells(entry: ShownEntry): [string, string, string] {
   const { date, name = '(timer)', input, inputLength, timer, operation, hasNoEffect, error, migrations } = entry;
   if (operation !== undefined) return [date, hasNoEffect ? '(no effect)' : '(lol)', printableJson(operation)];

@@ -30,7 +30,7 @@ export interface Call<Options = object> {
 export interface OnlineCall<Options = object> extends Call<Options> {
   readonly client: RaftClient;
   readonly endpoints: readonly string[];
-  /** For clients of other kinds. */
+  /** The settings of the connection, for creating clients of other kinds. */
   readonly connection: Connection;
   /** The timeout, if the user set one. */
   readonly namedTimeout: number | undefined;
@@ -131,7 +131,7 @@ function toJson(value: unknown): string {
   );
 }
 
-/** No command can send an escape code. Line feeds pass, so users' text within a line still needs `printable`. */
+/** A terminal that prints no escape codes. Line feeds pass, so users' text within a line still needs `printable`. */
 function withoutControls(terminal: Terminal): Terminal {
   const lines = (text: string): string => text.split('\n').map(printable).join('\n');
   return {
@@ -140,7 +140,7 @@ function withoutControls(terminal: Terminal): Terminal {
     progress: (line) => terminal.progress(line && printable(line)),
     ask: (question) => terminal.ask(lines(question)),
     drained: () => terminal.drained(),
-    // These stay lazy, because a look at standard input opens it.
+    // These properties are read on demand, because accessing standard input opens it.
     get isWatched() {
       return terminal.isWatched;
     },

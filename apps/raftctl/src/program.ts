@@ -6,7 +6,7 @@ import { Calls } from './command.js';
 import type { Context } from './context.js';
 
 const RARE = 'Rare commands:';
-/** In the order of `--help`. All other commands are listed apart. */
+/** The everyday commands, in the order of `--help`. All other commands are listed apart. */
 const EVERYDAY = [
   'status',
   'can-stop',

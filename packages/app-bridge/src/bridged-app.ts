@@ -26,7 +26,7 @@ export interface BridgedApp<C = Uint8Array, R = Uint8Array, Q = C, A = R> extend
   readonly ended: Promise<AppLostError>;
   /** Why the app was lost; undefined while it is connected. */
   readonly lost: AppLostError | undefined;
-  /** Equal on members that have applied the same commands. Present only if the app declares the capability. */
+  /** A digest of the state, equal on members that have applied the same commands. Only if the app declares it. */
   digest?(): Promise<Uint8Array>;
 }
 
@@ -57,7 +57,7 @@ export function bridgedApp<C, R, Q, A>(connection: AppConnection, codec: AppCode
     query: (request) => sendQuery(connection, FrameType.query, request),
     install: (stored) => install(connection, stored),
     wantsSnapshot: () => connection.takeSnapshotRequest(),
-    // An idle group would not notice the loss, and its node would pass its probes.
+    // An idle group would not notice the loss of its app, and its node would pass its probes.
     attachToHost: (host) => void connection.ended.then((error) => host.signal.aborted || host.fail?.(error)),
     validate: (payload) => {
       const limit = maxCommandBytes(connection.limits.maxFrameBytes);

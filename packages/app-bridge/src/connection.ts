@@ -12,7 +12,7 @@ import type { BridgeLimits, BridgeTimings } from './options.js';
 export interface Exchange {
   /** @throws {ProtocolError} if the frame is not allowed at this point. */
   received(frame: Frame): void;
-  /** The app is lost. */
+  /** Called when the app is lost. */
   lost(error: AppLostError): void;
   /**
    * `isWaiting` is polled, and says whether the exchange is waiting for the app. If that lasts longer than
@@ -28,7 +28,7 @@ interface OpenExchange {
   since: number | undefined;
 }
 
-/** Ticks for each `responseTimeout`. */
+/** The number of liveness checks in each `responseTimeout`. */
 const TICKS = 8;
 
 /** The connection to an app process after the handshake. Exchanges frames and checks liveness. */

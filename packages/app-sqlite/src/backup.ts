@@ -60,7 +60,7 @@ export async function backUpDatabase(options: BackupOptions): Promise<{ readonly
   }
 }
 
-/** A node always leaves a WAL: see `Folder.markComplete`. */
+/** Refuses a database without a WAL, because a node always leaves one: see `Folder.markComplete`. */
 function checkWal(database: string): void {
   const wal = `${realpathSync(database)}-wal`;
   if (existsSync(wal)) return;

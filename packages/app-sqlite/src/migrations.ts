@@ -16,7 +16,7 @@ export interface MigrationsOptions {
 
 /** The result of {@link migrations}. */
 export interface Migrations extends MigrationsOptions {
-  /** The oldest first. */
+  /** The migrations, oldest first. */
   readonly files: readonly { readonly name: string; readonly sql: string }[];
 }
 
@@ -81,7 +81,7 @@ function unlistedError(root: string, files: readonly string[]): InvalidArgumentE
   );
 }
 
-/** In the written order, as for Drizzle's migrator. After a merge, their numbers and times may be in any order. */
+/** The journal's tags in written order, as for Drizzle's migrator. A merge may disorder their numbers and times. */
 function tagsOf(journal: string): string[] {
   const text = readText(journal);
   try {
@@ -100,7 +100,7 @@ function positionOf(last: string, names: readonly string[]): number {
   throw new Error(`last is "${last}", which must name one of ${(match === undefined ? names : matches).join(', ')}`);
 }
 
-/** The decoder drops a byte order mark. */
+/** Reads a UTF-8 file, and drops its byte order mark. */
 function readText(file: string): string {
   const bytes = readFileSync(file);
   if (!isUtf8(bytes)) throw new Error(`${file} must be saved as UTF-8`);

@@ -82,24 +82,24 @@ export interface PendingTask {
   readonly kind: 'timer' | 'effect';
   /** The name of the command or effect. */
   readonly name: string;
-  /** A copy. Only `rewrite` changes the task. */
+  /** A copy of the task's input. Only `rewrite` changes the task. */
   readonly input: unknown;
-  /** Gives it another name or input, if the migration succeeds. */
+  /** Gives the task another name or input, if the migration succeeds. */
   rewrite(change: { readonly name?: string; readonly input?: unknown }): void;
-  /** Deletes it, if the migration succeeds. */
+  /** Deletes the task, if the migration succeeds. */
   drop(): void;
 }
 
 /** The last argument of `migrate`. */
 export interface MigrationContext {
-  /** On shards: those of the shard key. */
+  /** The timers and effects that wait or have failed. On shards: those of the shard key. */
   readonly tasks: Iterable<PendingTask>;
 }
 
 /** The key and the row of the table `N` of a state. */
 type EntryOf<S, N> = N extends keyof S ? (S[N] extends Table<infer K extends Key, infer V> ? [K, V] : never) : never;
 
-/** As a conditional type, it is resolved before its function is checked, whose result then keeps its literal types. */
+/** A row function. A conditional type is resolved before the function is checked, so its result keeps literal types. */
 type RowMigration<Old, S, N> = [EntryOf<Old, N>, EntryOf<S, N>] extends [[infer K, infer V], [unknown, infer W]]
   ? (row: V, key: K) => W
   : never;
@@ -142,7 +142,7 @@ export interface AppDefinition<
   Old,
   Mapped extends string = never,
 > {
-  /** 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another name. */
+  /** A name of 1 to 63 letters, digits, `-` or `_`. It never changes. Nodes refuse data and clients of another. */
   readonly name: string;
   /** A positive integer; 1 by default. Only for data from before 0.5.0, whose version is fixed once its log ends. */
   readonly version?: number;
@@ -177,7 +177,7 @@ export interface AppDefinition<
   ) => NoInfer<S> | (NoInfer<S> extends DatabaseState ? ReturnType<() => void> : never);
 }
 
-/** Older data may have fields that the present type has lost. */
+/** Allows any further field, because older data may have fields that the present type has lost. */
 type WithOldFields<T> = T extends object ? T & Record<string, unknown> : T;
 
 /**
@@ -189,8 +189,8 @@ type WithDefaultParameters<P extends unknown[]> = ((...parameters: P) => unknown
 type RowFunction<Row, K> = WithDefaultParameters<[row: WithOldFields<Row>, key: K]>;
 
 /**
- * By table. The state may have lost a table that an old migration names. As a conditional type, it is resolved before
- * its functions are checked, which would otherwise get no types for their parameters.
+ * Row functions by table. The state may have lost a table that an old migration names. As a conditional type, this is
+ * resolved before its functions are checked, which would otherwise get no types for their parameters.
  */
 type RowMigrations<S> = [S] extends [infer T]
   ? {
@@ -217,9 +217,9 @@ export type Migration<S> =
  * takes a time such as `'5s'`. A log of calls from before 0.5.0 has no defaults, and no limit for commands.
  */
 export interface TimeLimits {
-  /** Keep it well below `consensus.electionTimeoutMin`. Default: 300. */
+  /** The limit of a command. Keep it well below `consensus.electionTimeoutMin`. Default: 300. */
   readonly command?: number | undefined;
-  /** Also for each run of a watch. Default: 1,000. */
+  /** The limit of a query, and of each run of a watch. Default: 1,000. */
   readonly query?: number | undefined;
   /** The elapsed time of a query's statements with `allInWorker`. Default: 60,000. */
   readonly worker?: number | undefined;
@@ -227,10 +227,10 @@ export interface TimeLimits {
 
 /** The parts of the argument of `defineApp` that decide what the log holds, and how deploys work. */
 export interface ReplicationOptions<S, Name extends string = string> {
-  /** It has no effect: every app logs changes. */
+  /** This option has no effect: every app logs changes. */
   readonly replicate?: 'changes' | undefined;
   /**
-   * For a state in memory: each runs once, in this order, on data that has not had it. A new cluster
+   * For a state in memory: each migration runs once, in this order, on data that has not had it. A new cluster
    * begins with `state()`, and runs none. Never rename or delete one that was deployed.
    */
   readonly migrations?: Readonly<Record<string, Migration<S>>>;

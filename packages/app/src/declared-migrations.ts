@@ -19,7 +19,7 @@ const MAX_MIGRATIONS = 2_000;
 const MAX_NAME = 255;
 const ID_LENGTH = 5;
 
-/** Each request names the migrations of its caller, so it has a short hash for each. */
+/** A short hash of each name, joined. They are short because each request names the migrations of its caller. */
 export function idsOf(migrations: readonly MigrationRecord[]): string {
   return migrations
     .map(({ name }) => createHash('sha256').update(name).digest('base64url').slice(0, ID_LENGTH))

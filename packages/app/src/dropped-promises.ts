@@ -27,7 +27,7 @@ function hookUntilNextMicrotask(): void {
   isHooked = true;
 }
 
-/** Without the hook, each command would fail. Without the watchdog, one could hang its node. @throws {RaftError} */
+/** Requires the promise hook, or each command fails, and the watchdog, or one may hang its node. @throws {RaftError} */
 export function checkRuntime(): void {
   try {
     if (process.versions['deno'] !== undefined) throw new Error('Deno cannot limit their time');
@@ -49,7 +49,7 @@ export function handlePromises<T>(
   } finally {
     if (promises.length > 0)
       observePromises(() => {
-        // Unlike `catch`, this cannot throw for a subclass of Promise.
+        // Unlike a direct `catch`, `Promise.resolve` cannot throw for a subclass of Promise.
         for (const promise of promises) void Promise.resolve(promise).catch(onRejected);
       }, undefined);
   }
@@ -67,7 +67,7 @@ export function observePromises<T>(run: () => T, listener: OnCreated | undefined
   }
 }
 
-/** A test cluster replaces the global function during a command, to forbid it to the app. */
+/** The real `setImmediate`. A test cluster replaces the global one during a command, to forbid it to the app. */
 const inNextTurn = globalThis.setImmediate;
 const marked = new WeakSet<Error>();
 let isListening = false;

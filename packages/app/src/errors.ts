@@ -30,7 +30,7 @@ export function wrongCode(message: string): AppError {
   return new AppError('WRONG_CODE', message);
 }
 
-/** The codes alone would not do: an app may use one of them, such as `INVALID_VALUE`, for its own refusals. */
+/** The errors of `bugError`. Codes would not do: an app may use one, such as `INVALID_VALUE`, for its own refusals. */
 const unexpected = new WeakSet<AppError>();
 
 /** An error that lol raises for a bug in a command or query. */
@@ -45,7 +45,7 @@ export function isUnexpected(error: unknown): boolean {
   return !(error instanceof AppError) || unexpected.has(error) || /^(SQLITE_|SQL_REFUSED$)/.test(error.appCode);
 }
 
-/** A value that the codec cannot restore, or that is too large. */
+/** The error for a value that the codec cannot restore, or that is too large. */
 export function invalidValue(message: string): AppError {
   return bugError('INVALID_VALUE', message);
 }
@@ -85,7 +85,7 @@ export function stackFrames(error: unknown): string {
 export function callerError(error: unknown, code: 'COMMAND_FAILED' | 'QUERY_FAILED'): AppError {
   try {
     if (!(error instanceof AppError)) return bugError(code, errorMessage(error));
-    // Not `error.data`: a subclass may keep a private value there.
+    // The data is not taken from `error.data`, because a subclass may keep a private value there.
     const parts = [error.appCode, errorMessage(error), errorData(error.details)] as const;
     return isUnexpected(error) ? bugError(...parts) : new AppError(...parts);
   } catch (invalid) {
@@ -117,7 +117,7 @@ export function synchronous<T>(result: T, what: string, name: string): Exclude<T
   throw bugError('ASYNC_FUNCTION', `${what} ${name} returned a promise: it must be synchronous`);
 }
 
-/** For a caller whose code is older than the cluster's. @param code names the cluster's code. */
+/** The error for a caller whose code is older than the cluster's. @param code names the cluster's code. */
 export function unknownFunction(kind: 'command' | 'query', name: string, code: string): AppError {
   const message = `the cluster runs ${code}, which has no ${kind} ${name.slice(0, 128)}: update the client`;
   return new AppError(`UNKNOWN_${kind.toUpperCase()}`, message);

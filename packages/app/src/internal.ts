@@ -31,6 +31,7 @@ export { ROW_COUNT_DIFFERS, SQL_COMMAND, type SqlCount, type SqlRows, type SqlWr
 export { checkInput } from './schema.js';
 export { Runner } from './machine/runner.js';
 export { isPlainObject } from './state/check-value.js';
+export { kindOf } from './state/kind-of.js';
 export { WatchCheck } from './live/watch-check.js';
 export { errorMessage, isBug, synchronous } from './errors.js';
 export type { AppClock } from './group/leader.js';

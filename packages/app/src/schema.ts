@@ -78,7 +78,7 @@ export function checkInput(schemas: Schemas, name: string, input: unknown): unkn
 }
 
 function pathOf({ path }: StandardSchemaV1.Issue): (string | number)[] {
-  // Not `map`: the path of ArkType is a subclass of Array.
+  // `map` would not do, because the path of ArkType is a subclass of Array.
   return Array.from(path ?? [], (step) => {
     const key = typeof step === 'object' ? step.key : step;
     return typeof key === 'number' ? key : String(key);

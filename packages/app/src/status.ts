@@ -34,7 +34,7 @@ export interface AppStatus {
 export interface TaskCount extends Pick<Failure, 'kind' | 'name'> {
   readonly pending: number;
   readonly failed: number;
-  /** Milliseconds for which the oldest pending one has been due. */
+  /** Milliseconds for which the oldest pending task has been due. */
   readonly lag: number;
 }
 
@@ -52,7 +52,7 @@ export interface Usage {
 /** How the migrations of a node's build relate to the state. */
 export interface BuildReport {
   readonly lastMigration: LastMigration;
-  /** The number of those that have not run, under any name. */
+  /** The number of the build's migrations that have not run, under any name. */
   readonly pending: number;
 }
 
@@ -65,17 +65,17 @@ export interface AppReport extends AppStatus {
   readonly idempotencyBytes?: number;
   /** An estimate of the heap for rows, fields, tasks and idempotency keys. Older builds do not report it. */
   readonly memory?: Usage;
-  /** Each for the group that uses the most of it. Older builds do not report them. */
+  /** The usage of each limit, in the group that uses the most of it. Older builds do not report them. */
   readonly limits?: Readonly<Partial<Record<LimitName, Usage>>>;
-  /** Set unless this node's clock agrees with a majority. */
+  /** What is wrong with this node's clock, unless it agrees with a majority. */
   readonly clockProblem?: string;
-  /** Set while a restart would need the log of calls. Of the limits, it names only those that this node has found. */
+  /** Why a restart would still need the log of calls. Of the limits, it names only those that this node has found. */
   readonly switchProblem?: string;
   /** Why this node's code cannot serve a state that has a log of changes. */
   readonly buildProblem?: string;
-  /** Only with a log of changes. Older builds do not report it. */
+  /** The state of this build's migrations, only with a log of changes. Older builds do not report it. */
   readonly build?: BuildReport | undefined;
-  /** Set if that problem needs no correction: a migration or the initial state is pending. */
+  /** Set if `buildProblem` needs no correction: a migration or the initial state is pending. */
   readonly isMigrating?: true;
   /** By member that could lead: the number of applied migrations that its build lacks, if any. */
   readonly lackedMigrations?: Readonly<Record<string, number>>;

@@ -20,7 +20,7 @@ export interface TaskQuery extends TaskFilter {
 
 /** A timer, an effect or a cron run that is pending or has failed. */
 export interface TaskInfo {
-  /** For `retry` and `drop`. */
+  /** The task's key, for `retry` and `drop`. */
   readonly key: string;
   readonly kind: 'timer' | 'effect' | 'cron';
   /** The name of the command, effect or cron job. */
@@ -28,23 +28,23 @@ export interface TaskInfo {
   readonly state: 'pending' | 'failed';
   /** For a cron run: its date. The role `read` gets no other input, and no `error`. */
   readonly input: unknown;
-  /** When it runs next, or when it has failed. */
+  /** When the task runs next, or when it has failed. */
   readonly due: Date;
   /** The number of failed attempts. */
   readonly attempts: number;
   /** The last error's message. For a timer, it begins with the code of the command's error. */
   readonly error?: string;
   readonly orderingKey?: string;
-  /** Set if it waits for an earlier effect with its ordering key. */
+  /** Set if the effect waits for an earlier effect with its ordering key. */
   readonly isBlocked?: true;
-  /** Only on shards. */
+  /** The task's shard key, only on shards. */
   readonly shardKey?: string;
 }
 
 export interface TaskPage {
-  /** The earliest `due` first. */
+  /** The tasks, the earliest `due` first. */
   readonly tasks: TaskInfo[];
-  /** Pass it as `after` for the next page. Undefined on the last page. */
+  /** The cursor to pass as `after` for the next page. Undefined on the last page. */
   readonly next: string | undefined;
   /** Set if inputs and errors are hidden, because the caller has only the role `read`. */
   readonly isBrief?: true;

@@ -3,10 +3,10 @@ import type { ReplicationOptions, TimeLimits } from './declaration.js';
 
 export type CheckedTimeLimits = Readonly<Record<keyof TimeLimits, number>>;
 
-/** A command that outlasts the election timeout could never commit, and neither could its failure. */
+/** The default limits. A command that outlasts the election timeout could never commit, nor could its failure. */
 const WITH_CHANGES: CheckedTimeLimits = { command: 300, query: 1_000, worker: 60_000 };
 const WITH_CALLS: CheckedTimeLimits = { command: Infinity, query: Infinity, worker: Infinity };
-/** The watchdog cannot measure less, and a timer of Node no more. */
+/** The range of a limit. The watchdog cannot measure less, and a timer of Node no more. */
 const [MIN_LIMIT, MAX_LIMIT] = [50, 2 ** 31 - 1];
 
 /** @throws {InvalidArgumentError} */

@@ -21,11 +21,11 @@ export interface Version {
   readonly changes: readonly SqlStep[] | undefined;
   readonly migrate: ((old: never, ...rest: never[]) => unknown) | undefined;
   readonly migrateRows: Readonly<Record<string, (row: never, key: never) => unknown>>;
-  /** Undefined in the code for a log of calls. */
+  /** The named migrations. Undefined in the code for a log of calls. */
   readonly migrations: readonly NamedMigration[] | undefined;
   readonly waitsForVersion: boolean;
   readonly timeLimits: CheckedTimeLimits;
-  /** The commands that a list names. They wait until a log of calls has ended. */
+  /** The commands that the option `privateInputs` lists. They wait until a log of calls has ended. */
   readonly privateInputs: ReadonlySet<string>;
   /** Whether a log of changes has the inputs of commands. */
   readonly keepsInputs: boolean;

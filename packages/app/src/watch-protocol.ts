@@ -13,7 +13,7 @@ export const WATCH_MANY_METHOD = 'WatchMany';
 export const MAX_WATCHES_PER_STREAM = 65_536;
 
 export interface Frame {
-  /** The watch. The client chooses it, and never reuses it. */
+  /** The id of the watch. The client chooses it, and never reuses it. */
   readonly id: number;
   /** The log index of a result. 0 from the node ends the watch. */
   readonly index: number;

@@ -20,7 +20,7 @@ export function connect<A extends DeclaredApp>(
   addresses: Addresses,
   options?: OptionsInput<ConnectOptions>,
 ): DeclaredClient<A>;
-/** The same for the result of `shardApp`. Returns a `ShardedAppClient`. */
+/** Creates a `ShardedAppClient` for the result of `shardApp`, in a process that is not one of its nodes. */
 export function connect<Client>(
   app: ConnectableApp<Client>,
   addresses: Addresses,

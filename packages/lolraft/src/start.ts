@@ -38,9 +38,9 @@ type NodeFor<A> = A extends DeclaredApp
 export function start<A extends DeclaredApp>(
   options: OptionsInput<DeclaredStartOptions<A> | DevStartOptions<A>>,
 ): Promise<DeclaredNode<A>>;
-/** The same for the result of `shardApp`. */
+/** Starts a node of a sharded app, the result of `shardApp`. */
 export function start<S extends StartableApp>(options: OptionsInput<ShardedStartOptions<S>>): Promise<ShardedNode<S>>;
-/** The same for a function that makes a `RaftApp`. Its `codec` gives the types of calls; without one they are bytes. */
+/** Starts a node of a `RaftApp` from its factory. Its `codec` gives the types of calls; without one they are bytes. */
 export function start<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
   options: OptionsInput<Omit<RaftAppStartOptions, 'app'>> & { readonly app: RaftAppFactory<C, R, Q, A, GroupContext> },
 ): Promise<RaftAppNode<C, R, Q, A>>;

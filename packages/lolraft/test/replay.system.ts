@@ -69,8 +69,9 @@ describe('replay', () => {
       commands: {
         ...bank.commands,
         add(state, amount: number) {
-          const start = process.cpuUsage();
-          while (amount === 20 && process.cpuUsage(start).user < 400_000) for (let i = 0; i < 1e6; i++);
+          // Only the time of this thread counts, less an allowance of up to 2.5 s that grows with the heap.
+          const start = process.threadCpuUsage();
+          while (amount === 20 && process.threadCpuUsage(start).user < 2_700_000) for (let i = 0; i < 1e6; i++);
           return (state.balance += amount);
         },
         note: (state, text: string) => void state.notes.push(text.repeat(500_000)),
@@ -83,7 +84,7 @@ describe('replay', () => {
     expect(message).to.match(/the command add has taken \d+ ms, and the limit will be 50 ms/);
     const raised = defineApp({ ...heavy, timeLimits: { command: '10s' } });
     expect(await replay(raised, folder(), { limits: { maxEntryBytes: 3145728 } })).to.include({ commands: 4 });
-  });
+  }).timeout(180_000);
 
   it('begins with the snapshot if the start of the log is gone', async () => {
     const node = await used({ compaction: { trailingEntries: 0 } });

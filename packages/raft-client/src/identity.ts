@@ -59,7 +59,7 @@ function textService({ service, method }: InvokeRequest, text: () => string): Mo
   return { name: service, methods: { [method]: { kind: 'unary', role: 'read', handle } } };
 }
 
-/** Undefined if the node lacks the method. */
+/** Calls a method that returns text. Undefined if the node lacks the method. */
 async function fetchText(
   node: ClientConnection,
   method: InvokeRequest,
@@ -79,18 +79,18 @@ export function clusterNameService(name: string): MountedService {
   return textService(NAME, () => name);
 }
 
-/** For a node with placed groups. A status request needs a group, and such a node may run none. */
+/** Reports the identity of a node with placed groups. A status request needs a group, and such a node may run none. */
 export function identityService(host: RaftHost): MountedService {
   // A host writes its note only after a leader of the directory has responded.
   return textService(IDENTITY, () => `${host.id} ${host.clusterId} ${host.note === undefined ? 'new' : 'joined'}`);
 }
 
-/** Undefined if the node states no name, as one that has only `--join`. @throws {RaftError} */
+/** Fetches the cluster's name. Undefined if the node states none, as with only `--join`. @throws {RaftError} */
 export function fetchClusterName(node: ClientConnection, call: CallOptions): Promise<string | undefined> {
   return fetchText(node, NAME, call);
 }
 
-/** The node must run `group`, or `identityService`. @throws {RaftError} */
+/** Fetches the identity of a node, which must run `group`, or `identityService`. @throws {RaftError} */
 async function fetchIdentity(node: ClientConnection, group: string, call: CallOptions): Promise<Identity> {
   try {
     const response = await fetchResponse(node, { type: 'status', group: groupId(group) }, call);
@@ -124,7 +124,7 @@ export async function fetchPeer(
 /**
  * Checks each connection before its first call. A connection ends with its node, so a cluster that takes an address
  * over later is checked too.
- * @param requests Those of the check, which are then sent with the handshake.
+ * @param requests The requests of the check, which are then sent with the handshake.
  */
 export function checkedTransport(
   transport: ClientTransport,
@@ -165,7 +165,7 @@ interface PinOptions {
   readonly onOther?: (address: string, clusterId: string) => void;
 }
 
-/** Undefined for an older host that runs none of the groups. @throws {RaftError} */
+/** Fetches a node's cluster id. Undefined for an older host that runs none of the groups. @throws {RaftError} */
 export async function fetchClusterId(
   node: ClientConnection,
   groups: readonly string[],

@@ -11,7 +11,7 @@ import {
   warnOfUnknownOptions,
 } from '@lolraft/raft-core/client/internal';
 
-/** Milliseconds. */
+/** The pauses between retries, in milliseconds. */
 export interface BackoffOptions {
   /** Milliseconds of the first pause. Default: 20. */
   readonly min: number;
@@ -19,7 +19,7 @@ export interface BackoffOptions {
   readonly max: number;
 }
 
-/** Times are milliseconds. */
+/** The options of a `RaftClient`. Times are milliseconds. */
 export interface RaftClientOptions {
   /** Dials the nodes: a `WsClientTransport` or `GrpcClientTransport`, to match theirs. */
   readonly transport: ClientTransport;
@@ -142,7 +142,7 @@ export function checkedOptions(options: RaftClientOptions): CheckedOptions {
   return checked;
 }
 
-/** Throws only if all endpoints are invalid: one valid endpoint is enough. */
+/** Checks the endpoints, and throws only if all are invalid: one valid endpoint is enough. */
 function checkAddresses(transport: ClientTransport, endpoints: readonly string[]): void {
   const problems: unknown[] = [];
   for (const endpoint of endpoints) {
@@ -156,7 +156,8 @@ function checkAddresses(transport: ClientTransport, endpoints: readonly string[]
 }
 
 function positive(name: string, value: number): number {
-  if (!(value > 0) || value === Infinity) throw new InvalidArgumentError(`${name} must be above 0, not ${value}`);
+  if (!Number.isFinite(value) || value <= 0)
+    throw new InvalidArgumentError(`${name} must be a finite number above 0, not ${value}`);
   return value;
 }
 

@@ -12,6 +12,7 @@ import {
   CALLER_OPTIONS,
   decodeCommands,
   decodeResults,
+  forwarded,
   warnOfUnknownOptions,
 } from '@lolraft/raft-core/client/internal';
 import type { CallerOptions } from './calls/calls.js';
@@ -36,7 +37,9 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
    */
   async write(command: C, options?: CallerOptions): Promise<WriteResult<R>> {
     warnOfUnknownOptions('RaftAppClient.write', options, CALLER_OPTIONS);
-    const { index, value } = await this.client.write(this.#codec.command.encode(command), options);
+    // The unknown option `acknowledge` would leave no response to decode.
+    const known = options && { ...forwarded(options), acknowledge: 'apply' as const };
+    const { index, value } = await this.client.write(this.#codec.command.encode(command), known);
     return { index, value: this.#codec.response.decode(value) };
   }
 
@@ -69,7 +72,7 @@ export class RaftAppClient<C, R, Q = C, A = R> implements AsyncDisposable {
    * @throws {InvalidArgumentError} if `id` is no valid id of a group.
    */
   group(id: string): RaftAppClient<C, R, Q, A>;
-  /** The same for a group whose app has other types. */
+  /** The client of another group whose app has other types, on the same connections. */
   group<C2, R2, Q2, A2>(id: string, codec: AppCodec<C2, R2, Q2, A2>): RaftAppClient<C2, R2, Q2, A2>;
   group(id: string, codec: AppCodec<C, R, Q, A> = this.#codec): RaftAppClient<C, R, Q, A> {
     return new RaftAppClient(this.client.group(id), codec);

@@ -31,10 +31,13 @@ import {
   CALLER_OPTIONS,
   ClosedError,
   copyRequest,
+  checkedBytes,
   checkFollowOptions,
   forwarded,
   groupId,
+  InvalidArgumentError,
   READ_OPTIONS,
+  readLevelOf,
   replicaRequest,
   waitFor,
   warnOfUnknownOptions,
@@ -91,7 +94,7 @@ export interface SessionNumber {
 type AnyWriteOptions = WriteOptions & { readonly place?: SessionNumber };
 
 export interface ReadOptions extends CallerOptions {
-  /** By default `linearizable`. */
+  /** The consistency of the read. By default `linearizable`. */
   readonly level?: ReadLevel | ReadLevel['type'];
 }
 
@@ -161,7 +164,7 @@ export class RaftClient implements AsyncDisposable {
    * leaves if no node has its group. So ids that are wrong or unused take no memory.
    */
   readonly #linkUsers = new Set<RaftClient>();
-  /** One of those for each group, which `group` returns. */
+  /** For each group, the one of `#linkUsers` that `group` returns. */
   readonly #groups = new Map<string, RaftClient>();
   #refreshing: Promise<void> | undefined;
   #closing: Promise<void> | undefined;
@@ -314,7 +317,7 @@ export class RaftClient implements AsyncDisposable {
     warnOfUnknownOptions('RaftClient.write', options, WRITE_OPTIONS);
     return new Promise((resolve, reject) => {
       if (options.acknowledge === 'commit') resolve(this.#commit(payload, options));
-      else this.writeThen(payload, forwarded(options), { resolve: (answer) => resolve(plainAnswer(answer)), reject });
+      else this.writeThen(payload, forwarded(options), new PromiseEnd(resolve, reject));
     });
   }
 
@@ -332,7 +335,7 @@ export class RaftClient implements AsyncDisposable {
     this.#calls.begin<WriteRequest>(request, options, inSession || repeatable, dispatcher, applied);
   }
 
-  /** Bypasses the client's session: a session command that is committed may still be rejected when it is applied. */
+  /** A commit-only write. It bypasses the session: a committed session command may still be rejected when applied. */
   async #commit(payload: Uint8Array, options: AnyWriteOptions): Promise<Committed> {
     const { idempotent = false, place } = options;
     const request = this.#writeRequest(payload, 'commit', place);
@@ -369,21 +372,17 @@ export class RaftClient implements AsyncDisposable {
    * @throws {RaftError}
    */
   read(payload: Uint8Array, options?: ReadOptions): Promise<Answer> {
-    return new Promise((resolve, reject) =>
-      this.readThen(payload, options, { resolve: (answer) => resolve(plainAnswer(answer)), reject }),
-    );
+    return new Promise((resolve, reject) => this.readThen(payload, options, new PromiseEnd(resolve, reject)));
   }
 
   /** Like `read`, but with callbacks. See `writeThen`. */
   readThen(payload: Uint8Array, options: ReadOptions = {}, end: AnswerEnd): void {
     warnOfUnknownOptions('RaftClient.readThen', options, READ_OPTIONS);
-    const requested = options.level ?? 'linearizable';
-    const level: ReadLevel =
-      typeof requested !== 'string'
-        ? requested
-        : requested === 'local'
-          ? { type: 'local', minIndex: 0 }
-          : { type: requested };
+    const level = readLevelOf(options);
+    if (level instanceof InvalidArgumentError) {
+      end.reject(level, { payload });
+      return;
+    }
     const request = { type: 'query', group: this.#options.group, level, payload } as const;
     const isLocal = level.type === 'local';
     if (!isLocal) this.#search.refresh();
@@ -436,6 +435,8 @@ export class RaftClient implements AsyncDisposable {
     options: ServiceStreamOptions = {},
   ): AsyncGenerator<Uint8Array, void, undefined> {
     warnOfUnknownOptions('RaftClient.duplex', options, SERVICE_STREAM_OPTIONS);
+    if (!(Symbol.asyncIterator in Object(messages) || Symbol.iterator in Object(messages)))
+      throw new InvalidArgumentError('the messages of a duplex call must be an iterable of Uint8Arrays');
     return this.#services.duplex({ type: 'invokeDuplex', service, method }, messages, options);
   }
 
@@ -457,7 +458,7 @@ export class RaftClient implements AsyncDisposable {
    */
   watch(payload: Uint8Array, options: WatchQueryOptions = {}): Feed<WatchedResult> {
     warnOfUnknownOptions('RaftClient.watch', options, WATCH_OPTIONS);
-    return watch(this.#feedDeps, payload, options);
+    return watch(this.#feedDeps, checkedBytes(payload), options);
   }
 
   get #feedDeps(): FeedDeps {
@@ -731,6 +732,17 @@ export class RaftClient implements AsyncDisposable {
   }
 }
 
-function plainAnswer({ index, value }: Answer): Answer {
-  return { index, value };
+/** Settles the promise of a write or a read. It is a class for the reason that raft-core's `PromiseSettle` gives. */
+class PromiseEnd implements AnswerEnd {
+  readonly #resolve: (answer: Answer) => void;
+  readonly reject: (error: unknown) => void;
+
+  constructor(resolve: (answer: Answer) => void, reject: (error: unknown) => void) {
+    this.#resolve = resolve;
+    this.reject = reject;
+  }
+
+  resolve({ index, value }: Answer): void {
+    this.#resolve({ index, value });
+  }
 }

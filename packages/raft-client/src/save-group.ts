@@ -50,7 +50,7 @@ export async function retryBackupStep<T>(
     }
 }
 
-/** A backup changes nothing, so an unknown outcome is no obstacle. A node replaces a snapshot that it cannot find. */
+/** Whether a retry may help. A backup changes nothing, so any outcome is safe. A node replaces a missing snapshot. */
 function mayPass(error: unknown): boolean {
   if (!(error instanceof RaftError) || ['DEADLINE_EXCEEDED', 'ABORTED'].includes(error.code)) return false;
   return error.retryable || ['UNAVAILABLE', 'SNAPSHOT_NOT_FOUND'].includes(error.code);

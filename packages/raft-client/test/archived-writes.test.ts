@@ -24,9 +24,16 @@ describe('the archive as a survivor', () => {
     expect(() => checkArchivedWrites(archived, empty)).to.throw('--cluster c-0" (docs/');
   });
 
-  it('only warns with consent, or if it cannot compare', () => {
+  it('needs consent if the archive cannot be read', () => {
+    const unread = (dropArchived: boolean) =>
+      checkArchivedWrites({ failure: 'denied' }, { survivors: [], dropArchived });
+    expect(() => unread(false)).to.throw(/not compared.*denied.*--drop-archived/);
+    expect(unread(true).join()).to.include('not compared');
+  });
+
+  it('only warns with consent, or if nothing is known that it could compare', () => {
     expect(check(5, 99, { dropArchived: true }).join()).to.include('stay in its history c-0');
-    for (const reading of [{ failure: 'denied' }, { ...archived, positions: undefined }])
+    for (const reading of [{ unknown: 'an older host' }, { ...archived, positions: undefined }])
       expect(checkArchivedWrites(reading, { survivors: [], dropArchived: false }).join()).to.include('not compared');
   });
 });

@@ -465,6 +465,15 @@ describe('feeds and watches', () => {
     expect(await cluster.fails(client.follow().next(), 'the feed', 60_000)).to.include({ code: 'OVERLOADED' });
   });
 
+  it('give each consumer bytes of its own', async () => {
+    const cluster = await start(1);
+    await cluster.write(1);
+    for (const source of [groupOf(cluster.node('n1')), cluster.client().client]) {
+      (await cluster.next(source.follow())).command.fill(0);
+      expect([...(await cluster.next(source.follow())).command]).to.deep.equal([...Buffer.from('1')]);
+    }
+  });
+
   it('share a rate if several catch up', async () => {
     const cluster = await start(1);
     const node = cluster.node('n1');

@@ -15,7 +15,8 @@ export {
 } from './model/unknown-options.js';
 export { withDefaults } from './internal/with-defaults.js';
 export { MAX_ADDRESS, checkPriority } from './model/configuration.js';
-export { copyBytes } from './model/copy-bytes.js';
+export { readLevelOf, timeoutError } from './model/call-input.js';
+export { bytesError, checkedBytes, copyBytes } from './model/copy-bytes.js';
 export { EntryBatch } from './model/entry-batch.js';
 export { MAX_WINDOW } from './model/entry.js';
 export {

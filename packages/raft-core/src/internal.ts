@@ -146,7 +146,10 @@ export { checkOptionNames, REQUIRED, type OptionNames } from './model/option-nam
 export { goalOf, leave, nextStep } from './model/membership.js';
 export { decodeNotes, MAX_NOTES_BYTES } from './model/notes.js';
 export { openedOf } from './model/incarnation.js';
-export { copyBytes } from './model/copy-bytes.js';
+export { timeoutError } from './model/call-input.js';
+export { copyForCall } from './model/copy-for-call.js';
+export { checkedBytes, copyBytes } from './model/copy-bytes.js';
+export { typeName } from './internal/is-bytes.js';
 export { combineCrc32c } from './model/crc32c.js';
 export { cutEntries, StoredEntries } from './ports/stored-entries.js';
 export { responderOf, callHandler, type CallResponder } from './ports/call-handler.js';

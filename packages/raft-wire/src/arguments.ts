@@ -16,11 +16,11 @@ export function atMost(count: number, limit: number): void {
 const PRINTABLE = /^[\x20-\x7e]+$/;
 
 /**
- * Never shows the text, which may be a secret.
+ * Returns `text` if it is valid. The error never shows the text, which may be a secret.
  * @throws {InvalidArgumentError} unless `text` is 1 to `max` characters of printable ASCII.
  */
 export function printable(what: string, text: string, max: number): string {
-  if (text.length > max || !PRINTABLE.test(text)) {
+  if (typeof text !== 'string' || text.length > max || !PRINTABLE.test(text)) {
     throw new InvalidArgumentError(`${what} is not valid: expected 1 to ${max} printable ASCII characters`);
   }
   return text;

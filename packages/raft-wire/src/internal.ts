@@ -4,7 +4,7 @@ export { descriptors } from '#generated/descriptors.js';
 export { writePeerBatch } from './peer/encode-peer-batch.js';
 export { MAX_BATCH_MESSAGES } from './peer/batch-fields.js';
 export { creditFor, STREAM_WINDOW } from './service/limits.js';
-export { writeClientFrame } from './service/client-frame.js';
+export { checkedCall, writeClientFrame } from './service/client-frame.js';
 export { writeServerFrame } from './service/server-frame.js';
 export { decodeError, encodeError } from './error/error-codec.js';
 export { DEFAULT_FRAME_LIMITS } from './framing/frame-limits.js';

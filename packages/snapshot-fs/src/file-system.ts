@@ -3,7 +3,7 @@ import { type FileHandle, link, lstat, mkdir, open, readdir, realpath, unlink } 
 import { freeBytes, syncDirectory } from '@lolraft/storage-kit';
 import { rename } from '@lolraft/storage-kit/internal';
 
-/** The part of a file handle that is used here. */
+/** The part of a file handle that this package uses. */
 export type File = Pick<FileHandle, 'fd' | 'read' | 'write' | 'stat' | 'truncate' | 'datasync' | 'sync' | 'close'>;
 
 /** All system calls of this package, so that tests can inject an error or a crash at each. */

@@ -20,7 +20,7 @@ import { SortedNames } from './sorted-names.js';
 
 /** The subfolder for files that are being written. */
 const PARTIAL = 'partial';
-/** Milliseconds without a write after which such a file is left from a crash. */
+/** Milliseconds without a write after which a partial file counts as left from a crash. */
 const ABANDONED = 3_600_000;
 const READ_BYTES = 1024 * 1024;
 /** Names that are read and sorted in one turn of the event loop. */
@@ -36,12 +36,12 @@ const CALL_TIMEOUT = 60_000;
  */
 export class FsArchive implements Archive {
   readonly location: string;
-  /** A network file system can hang. It must leave some of Node's four threads for the log. */
+  /** A network file system can hang, so the archive must leave some of Node's four threads for the log. */
   readonly #threads = new Semaphore(2);
   #hasExisted = false;
   #sweptAt = -Infinity;
 
-  /** It creates the folder only at the first write, and never its parent. @throws {InvalidArgumentError} */
+  /** The archive creates the folder only at the first write, and never its parent. @throws {InvalidArgumentError} */
   constructor(folder: string) {
     if (typeof folder !== 'string' || folder === '') throw new InvalidArgumentError('an archive needs a folder');
     this.location = path.resolve(folder);
@@ -121,7 +121,7 @@ export class FsArchive implements Archive {
     }
   }
 
-  /** In ascending order. */
+  /** Lists the files below `folder`, in ascending order. */
   async *list(folder: string, signal?: AbortSignal): AsyncGenerator<string, void> {
     const names = await this.#readFolder(path.join(this.location, folder), signal);
     const slicer = new TimeSlicer(systemClock());
@@ -133,7 +133,7 @@ export class FsArchive implements Archive {
     }
   }
 
-  /** An older build may have left a million files in one folder. */
+  /** Reads a folder in batches, because an older build may have left a million files in it. */
   async #readFolder(folder: string, signal?: AbortSignal): Promise<SortedNames> {
     const call = <T>(run: () => Promise<T>): Promise<T> => this.#call('a listing', folder, run, signal);
     const names = new SortedNames();
@@ -159,7 +159,10 @@ export class FsArchive implements Archive {
     return this.#call('the removal', file, () => this.#unlessMissing(rm(file)), signal);
   }
 
-  /** Windows reports a path below a file as missing, which would look like an empty archive. */
+  /**
+   * Resolves to undefined if the path is missing, but throws if the archive is not a folder. Windows reports a path
+   * below a file as missing, which would look like an empty archive.
+   */
   async #unlessMissing<T>(call: Promise<T>): Promise<T | undefined> {
     try {
       return await call;
@@ -192,7 +195,7 @@ export class FsArchive implements Archive {
   }
 }
 
-/** The names of folders end with a slash. */
+/** Reads up to `LIST_BATCH` names. The names of folders end with a slash. */
 async function readBatch(folder: Dir): Promise<string[]> {
   const names: string[] = [];
   while (names.length < LIST_BATCH) {
@@ -203,7 +206,7 @@ async function readBatch(folder: Dir): Promise<string[]> {
   return names;
 }
 
-/** An abort ends the wait for a file, which then still opens. The caller has had the error of one that did not. */
+/** Closes a file, even one that opens after an abort ended the wait. The caller has had the error of a failed open. */
 async function close(opening: Promise<FileHandle | Dir> | undefined): Promise<void> {
   const [result] = await Promise.allSettled([opening]);
   if (result.status === 'fulfilled') await result.value?.close();

@@ -267,7 +267,7 @@ export class FsSnapshots implements SnapshotStore {
     return [...listed.values()];
   }
 
-  /** Undefined if there is no such regular file. */
+  /** The size of a file, or undefined if there is no such regular file. */
   async #sizeOf(file: string): Promise<number | undefined> {
     try {
       const stats = await this.#fs.lstat(file);

@@ -108,7 +108,7 @@ export class FsWriter implements SnapshotWriter {
     });
   }
 
-  /** The caller ensures that the bytes fit in `#block`. */
+  /** Appends a piece to `#block`. The caller ensures that it fits. */
   #add(piece: Uint8Array, checksum: number): void {
     this.#block.set(piece, this.#filled);
     this.#filled += piece.length;
@@ -180,7 +180,7 @@ export class FsWriter implements SnapshotWriter {
     await checkSpace(fs, files.directory, reserve, checkpointBytes);
   }
 
-  /** No sync: if the header or the data that it covers is lost, a checksum mismatch reveals that. */
+  /** Writes the header without a sync: if it or the data that it covers is lost, a checksum mismatch reveals that. */
   async #writeHeader(): Promise<void> {
     await writeFully(this.#file, encodeHeader({ complete: false, size: this.#written, checksum: this.#checksum }), 0);
     this.#checkpoint = this.#written;

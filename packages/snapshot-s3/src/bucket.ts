@@ -38,7 +38,7 @@ export interface RequestContext {
   readonly signal?: AbortSignal | undefined;
   /** Send the request even if the store is closed. */
   readonly afterClose?: boolean;
-  /** The size of its body. */
+  /** The size of the request's body. */
   readonly bytes?: number;
 }
 
@@ -52,16 +52,16 @@ export interface ObjectInfo {
 export interface Upload {
   readonly key: string;
   readonly id: string;
-  /** Of a listed upload: milliseconds since 1970, by the server's clock. */
+  /** When a listed upload began, in milliseconds since 1970, by the server's clock. */
   readonly begunAt?: number | undefined;
 }
 
 /** The body of one upload request. */
 export interface Body {
   readonly bytes: Uint8Array;
-  /** Base64. */
+  /** The MD5 of the bytes, in Base64. */
   readonly md5: string | undefined;
-  /** Hexadecimal. Used to sign the request. Without it, the client would hash all the bytes in one blocking call. */
+  /** The SHA-256 in hex, to sign the request. Without it, the client would hash all the bytes in one blocking call. */
   readonly sha256: string;
 }
 
@@ -78,7 +78,7 @@ function contentSha256(sha256: string) {
 }
 
 const WRITER = 'lol-writer';
-/** The SDK's default algorithm. */
+/** The SDK's default checksum algorithm. */
 const CHECKSUM: ChecksumAlgorithm = 'CRC32';
 
 interface SendOptions {
@@ -107,7 +107,7 @@ export class S3Bucket {
     return `${this.settings.bucket}/${key}`;
   }
 
-  /** Undefined if the object does not exist. */
+  /** The metadata of an object, or undefined if it does not exist. */
   async head(key: string, context: RequestContext = {}): Promise<ObjectInfo | undefined> {
     try {
       const command = new HeadObjectCommand({ Bucket: this.settings.bucket, Key: key });
@@ -130,7 +130,7 @@ export class S3Bucket {
   }
 
   /**
-   * @returns Whether the response confirms the object with an ETag. A proxy may send an empty one.
+   * @returns Whether the response confirms the object with an ETag. A proxy may send an empty response.
    * @throws the SDK's error if the key exists (412) and the server checks that.
    */
   async put(key: string, { bytes, md5, sha256 }: Body, writer: string, context: RequestContext): Promise<boolean> {
@@ -252,7 +252,7 @@ export class S3Bucket {
   }
 
   /**
-   * `range` is an HTTP Range value.
+   * Requests an object. `range` is an HTTP Range value.
    * @throws the SDK's error if the object does not exist or does not match `etag`.
    */
   get(
@@ -280,7 +280,7 @@ export class S3Bucket {
     });
   }
 
-  /** `end` is exclusive. @throws the SDK's error if the source does not exist. */
+  /** Copies a range as one part. `end` is exclusive. @throws the SDK's error if the source does not exist. */
   async copyPart(
     { key, id }: Upload,
     number: number,
@@ -426,7 +426,7 @@ export class S3Bucket {
     try {
       work.check();
       const what = `${action} of ${this.location(key)}`;
-      // The server may work on such a request for minutes, so it is not repeated early.
+      // The server may work on a copy or a completion for minutes, so such a request is not repeated early.
       if (finishTimeout !== undefined)
         return await work.within(send({ abortSignal: work.signal }), finishTimeout, what);
       const { timeoutMs, partBytes } = this.settings;

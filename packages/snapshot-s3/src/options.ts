@@ -87,7 +87,7 @@ const NAMES: OptionNames<S3SnapshotsOptions> = {
 /** The options, validated and with defaults applied. */
 export interface Settings {
   readonly bucket: string;
-  /** Ends with a slash, or is empty. */
+  /** The prefix of all keys. It ends with a slash, or is empty. */
   readonly prefix: string;
   readonly storageClass: StorageClass | undefined;
   readonly encryption: S3SnapshotsOptions['encryption'];
@@ -143,7 +143,7 @@ export function realmOf(options: S3SnapshotsOptions, { bucket, prefix }: Setting
   return options.realm ?? `s3:${serverOf(options.client)}/${bucket}/${prefix}`;
 }
 
-/** Empty for an existing client, whose endpoint is only available asynchronously. */
+/** The endpoint or region. Empty for an existing client, whose endpoint is only available asynchronously. */
 function serverOf(client: S3Client | S3ClientConfig): string {
   if (isClient(client)) return '';
   const { endpoint, region } = client;

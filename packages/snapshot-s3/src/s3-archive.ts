@@ -9,7 +9,10 @@ import { readObject } from './s3-reader.js';
 import { S3Writer } from './s3-writer.js';
 
 export interface S3ArchiveOptions extends Omit<S3SnapshotsOptions, 'client' | 'private' | 'realm' | 'copyPartBytes'> {
-  /** As for `S3Snapshots`. Default: region, endpoint and credentials come from the environment, as for AWS tools. */
+  /**
+   * An SDK client or its configuration, as for `S3Snapshots`.
+   * Default: region, endpoint and credentials come from the environment, as for AWS tools.
+   */
   readonly client?: S3SnapshotsOptions['client'] | undefined;
 }
 

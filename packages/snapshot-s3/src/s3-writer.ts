@@ -16,9 +16,9 @@ import { failure, isNoSuchUpload, statusOf } from './failures.js';
 import { PartBuffer } from './part-buffer.js';
 import { newTimeSlicer } from './time-slicer.js';
 
-/** S3's limit. */
+/** S3's limit on the parts of an upload. */
 const MAX_PARTS = 10_000;
-/** Parts grow only near that limit, because some servers demand parts of one size. */
+/** Parts grow only near `MAX_PARTS`, because some servers demand parts of one size. */
 const EQUAL_PARTS = 9_000;
 const FIRST_GROWTH = 32;
 const PARTS_PER_DOUBLING = 250;
@@ -36,7 +36,7 @@ export interface S3WriterDeps {
   readonly key: string;
   readonly tag: SnapshotTag;
   readonly signal: AbortSignal | undefined;
-  /** Sends no HEAD after a single PUT that the server has confirmed. It would double the requests of an archive. */
+  /** Skips the HEAD after a single PUT that the server has confirmed. That HEAD would double an archive's requests. */
   readonly trustsPut?: boolean;
   /** Throws if the store is closed or the signal is aborted. */
   check(): void;

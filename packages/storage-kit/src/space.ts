@@ -25,7 +25,7 @@ export class SpaceGuard {
 
   /**
    * Counts the bytes as used if they fit in the last known free space. Never waits for the file system.
-   * @param reserveShare The fraction of the reserve that they may use.
+   * @param reserveShare The fraction of the reserve that the bytes may use.
    */
   tryAdmit(bytes: number, reserveShare = 0): boolean {
     if (performance.now() - this.#refreshedAt > REFRESH_MS) this.#refreshOnce().catch(() => undefined);

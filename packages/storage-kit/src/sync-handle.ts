@@ -7,7 +7,7 @@ import { errorCode } from './errors.js';
 /**
  * Makes an open file durable. With `datasync`, only its content and size.
  *
- * Yarn's Plug'n'Play has its own handles, whose methods for that throw an error without a code, so those are synced by
+ * Yarn's Plug'n'Play has its own handles, whose sync methods throw an error without a code, so those are synced by
  * their descriptor. Node's method is preferred, because a `close` waits for it.
  */
 export async function syncHandle(
@@ -17,7 +17,7 @@ export async function syncHandle(
   try {
     await handle[method]();
   } catch (error) {
-    // Each error of the system has a code. Such a sync is never repeated: the second could succeed without the data.
+    // Each system error has a code. A sync that got one is never repeated: the second could succeed without the data.
     if (errorCode(error) !== undefined) throw error;
     await promisify(method === 'sync' ? fs.fsync : fs.fdatasync)(handle.fd);
   }

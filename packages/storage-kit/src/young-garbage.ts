@@ -8,17 +8,17 @@ import type { GroupWrite } from '@lolraft/raft-core';
 const FACTOR = 2;
 /** Up to this size, an entry makes enough garbage of its own. More would slow small writes. */
 const FREE_BYTES = 1024;
-/** For one write, so that a huge entry does not block the event loop. */
+/** The most garbage for one write, so that a huge entry does not block the event loop. */
 const MAX_GARBAGE_BYTES = 16 * 1024 * 1024;
 /** An array with so many slots has `ARRAY_BYTES`. One above 128 KiB would get pages of its own. */
 const SLOTS = 4096;
 const ARRAY_BYTES = 8 * SLOTS;
 
 let owed = 0;
-/** The compiler would drop an allocation that is stored nowhere. */
+/** Holds the last array, because the compiler would drop an allocation that is stored nowhere. */
 const last: unknown[] = [];
 
-/** Call it with each write of a storage. */
+/** Allocates garbage in proportion to the large entries. Call it with each write of a storage. */
 export function allocateYoungGarbage(writes: readonly GroupWrite[]): void {
   for (const { entries = [] } of writes)
     for (const { byteLength, count } of entries) owed += FACTOR * Math.max(0, byteLength - count * FREE_BYTES);

@@ -13,9 +13,9 @@ import { copyBytes } from '@lolraft/raft-core/internal';
 /** One group of a store. A write has two steps: `plan` may throw and changes nothing, and `apply` cannot fail. */
 export class MemoryGroup {
   readonly group: GroupId;
-  /** Undefined until the bootstrap record is applied. */
+  /** The group's state. Undefined until the bootstrap record is applied. */
   #state: StoredGroup | undefined;
-  /** In order and without gaps; the first batch may reach below `firstIndex`. */
+  /** The batches of the log, in order and without gaps; the first batch may reach below `firstIndex`. */
   readonly #log: EntryBatch[] = [];
 
   constructor(group: GroupId) {
@@ -83,7 +83,7 @@ export class MemoryGroup {
     const batch = log[at];
     if (batch === undefined) return;
     log.length = at;
-    // Copied, so that the dropped entries free their memory.
+    // The kept entries are copied, so that the dropped entries free their memory.
     if (batch.firstIndex < from) log.push(batch.slice(batch.firstIndex, from - 1).copy());
   }
 

@@ -9,7 +9,7 @@ import { checkTables } from './files/table-check.js';
 import type { Database } from './native/database.js';
 
 const CHECK_INTERVAL_MS = 2_000;
-/** Failures last if so many checks in a row have found new ones. */
+/** Failures count as lasting if this many checks in a row have found new ones. */
 const LASTING_CHECKS = 2;
 
 /** Why a compaction has failed. RocksDB does not say. @returns a `CorruptionError` if a table is damaged. */
@@ -33,7 +33,7 @@ export class CompactionMonitor {
   readonly #timer = setInterval(() => this.check(), CHECK_INTERVAL_MS).unref();
   #errors = 0;
   #failedChecks = 0;
-  /** Found once for each series of failures, because that reads all tables. */
+  /** The cause of the failures. It is found once for each series, because the search reads all tables. */
   #cause: Promise<Error> | undefined;
   #isStopped = false;
 
@@ -62,7 +62,7 @@ export class CompactionMonitor {
     });
   }
 
-  /** Call it before the database closes. */
+  /** Stops the checks. Call it before the database closes. */
   stop(): void {
     this.#isStopped = true;
     clearInterval(this.#timer);

@@ -96,7 +96,7 @@ export class RocksStorage implements RaftStorage {
     return this.#store.torn;
   }
 
-  /** @internal A node keeps the files here that the offline tools need. */
+  /** @internal The directory in which a node keeps the files that the offline tools need. */
   get storeDirectory(): string {
     return this.#store.directory.root;
   }

@@ -90,7 +90,7 @@ export class WalStorage implements RaftStorage {
     return this.#store.torn;
   }
 
-  /** @internal A node keeps the files here that the offline tools need. */
+  /** @internal The directory in which a node keeps the files that the offline tools need. */
   get storeDirectory(): string {
     return this.#store.directory.root;
   }
@@ -268,7 +268,8 @@ export class WalStorage implements RaftStorage {
       await this.#writeCommits();
       await this.#mark();
     } catch (error) {
-      // A program may remove the directory before it closes the store. No acknowledged write depends on these two.
+      // A program may remove the directory before it closes the store. No acknowledged write depends on the last
+      // commit indexes or the mark.
       if (!(error instanceof LockRemovedError)) throw this.#failure.note(error);
     } finally {
       await closeStore(this.#store);

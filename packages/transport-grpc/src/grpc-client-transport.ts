@@ -34,7 +34,7 @@ import { DUPLEX_HEADER, PIPELINE } from './methods.js';
 import { dialOptions, resolveSettings, type GrpcOptions, type GrpcSettings } from './settings.js';
 
 export interface GrpcClientTransportOptions extends Pick<GrpcOptions, 'compression' | 'windowBytes'> {
-  /** For `grpcs:` addresses. */
+  /** The TLS options for `grpcs:` addresses. */
   readonly tls?: ClientTlsOptions;
   /** Overrides of the `TransportLimits` that apply to a client. */
   readonly limits?: Partial<Pick<TransportLimits, 'maxMessageBytes' | 'maxQueuedBytes'>>;

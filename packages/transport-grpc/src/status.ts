@@ -53,7 +53,7 @@ const STATUS_OF: Readonly<Record<ErrorCode, status>> = {
   SNAPSHOT_EXISTS: status.ALREADY_EXISTS,
   UNKNOWN_ENTRY: status.UNIMPLEMENTED,
   APP_FAILED: status.INTERNAL,
-  // For "not applied". `statusOf` returns ABORTED if the error is retryable, and UNKNOWN if the outcome is unknown.
+  // The status for "not applied". `statusOf` returns ABORTED for a retryable error, and UNKNOWN for an unknown outcome.
   APP_ERROR: status.FAILED_PRECONDITION,
   METHOD_NOT_FOUND: status.UNIMPLEMENTED,
   UNAUTHENTICATED: status.UNAUTHENTICATED,

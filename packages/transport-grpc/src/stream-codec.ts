@@ -6,7 +6,7 @@ export interface StreamCodec {
   frame(frame: Uint8Array): Uint8Array;
   ping(sequence: number): Uint8Array;
   pong(sequence: number | undefined): Uint8Array;
-  /** Undefined if the protocol has no close message. The stream's status then gives the reason. */
+  /** Encodes the close message, or returns undefined if the protocol has none. The status then gives the reason. */
   goodbye(code: number, reason: string): Uint8Array | undefined;
   /** @throws {ProtocolError} */
   read(bytes: Uint8Array): LinkMessage;

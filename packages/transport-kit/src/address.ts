@@ -3,7 +3,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core/client/internal';
 export interface ListenAddress {
   /** A host name or IP address; `0.0.0.0` and `::` mean every interface. */
   readonly host: string;
-  /** 0 takes a free port. */
+  /** The TCP port. 0 takes a free one. */
   readonly port: number;
 }
 

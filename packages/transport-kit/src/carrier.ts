@@ -10,9 +10,9 @@ import type { TransportLimits, TransportTimings } from './limits.js';
 import type { ServiceHandlers, ConnectionGuard } from './security/gate.js';
 import type { ClientTlsOptions, TlsOptions } from './security/tls.js';
 
-/** Exactly one callback runs, once and asynchronously. Neither runs after the opening is terminated. */
+/** The callbacks of an `Opening`. Exactly one runs, once and asynchronously, and none after it is terminated. */
 export interface OpeningEvents {
-  /** The callee must attach to the channel synchronously. */
+  /** The channel has opened. The callee must attach to it synchronously. */
   onOpen(channel: Channel): void;
   onFailed(reason: string, cause: unknown): void;
 }
@@ -32,7 +32,7 @@ export interface ListenerContext {
   readonly limits: TransportLimits;
   readonly timings: TransportTimings;
   readonly identity: LocalIdentity;
-  /** For calls that do not arrive over a channel. */
+  /** The memory budget for calls that do not arrive over a channel. */
   readonly clientMemory?: ClientMemory | undefined;
   /** Handlers without access checks, for services that are open to all callers. */
   readonly handlers: TransportHandlers;
@@ -53,8 +53,8 @@ export interface ListenerContext {
   onClient(channel: Channel): void;
   onRefused(reason: string, remote: string): void;
   /**
-   * @internal For a listener that may be bound to another host than that of `listen`.
-   * @returns the reason if the rule for ports forbids a connection from this IP address.
+   * @internal Checks a connection that may come from beyond loopback although `listen` is on loopback.
+   * @returns the reason if the rule for ports forbids a connection from this IP address, or from a proxy.
    */
   remoteProblem?(address: string, security: ChannelSecurity | undefined): string | undefined;
   /** @internal See `Renewals.watch`. */
@@ -64,7 +64,7 @@ export interface ListenerContext {
 /** The listening side of a carrier. */
 export interface CarrierListener {
   /**
-   * Called again if the host name did not resolve.
+   * Starts listening. It is called again if the host name did not resolve.
    * @returns the port.
    * @throws {UnavailableError} if the address cannot be bound, with the system's error as its cause.
    */

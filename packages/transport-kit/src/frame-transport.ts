@@ -14,7 +14,7 @@ import {
   type TransportCapabilities,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import type { Hello } from '@lolraft/raft-wire';
+import type { FrameType, Hello } from '@lolraft/raft-wire';
 import { PROTOCOL_MAX, PROTOCOL_MIN } from '@lolraft/raft-wire/internal';
 import { warnOfUnknownOptions, AwakeClock } from '@lolraft/raft-core/client/internal';
 import {
@@ -38,6 +38,7 @@ import type { Carrier, CarrierListener, Opening, OpeningEvents } from './carrier
 import { PipelinedClient } from './client/pipelined-client.js';
 import { threadCallerOf } from './client/thread-caller.js';
 import { LocalChannel } from './connection/local-channel.js';
+import { LocalFrames } from './connection/local-frames.js';
 import type { Channel } from './connection/channel.js';
 import type { ClientMemory } from './server/client-memory.js';
 import { ClientScheduler } from './server/client-scheduler.js';
@@ -163,7 +164,7 @@ export class FrameTransport implements Transport {
   #tls: TlsOptions | undefined;
   readonly #renewals: Renewals;
   #nodes: NodeName;
-  /** Recorded in the handshake, because a socket that has closed since has no certificate. */
+  /** The dates of peers' certificates, recorded in the handshake because a closed socket has no certificate. */
   readonly #certificateDates = new WeakMap<Channel, number>();
   readonly #clients = new Set<ServedClient>();
   /** The `ended` promise of each open connection or dial. */
@@ -325,7 +326,7 @@ export class FrameTransport implements Transport {
   }
 
   #remoteProblem(address: string, security: Channel['security']): string | undefined {
-    const access = portAccess({ ...this.dataPort, name: 'for this caller, the port of `server`', hosts: [address] });
+    const access = portAccess({ ...this.dataPort, name: "for this caller, the transport's port", hosts: [address] });
     if (access.type === 'refused') return access.problem;
     return access.type === 'needsCertificate' && !isCertified(security) ? NEEDS_CERTIFICATE : undefined;
   }
@@ -397,7 +398,7 @@ export class FrameTransport implements Transport {
       onOriginalRunning: (peer) => notify(() => handlers.onOriginalRunning?.(peer)),
       onDropped: (peer, messages) => notify(() => handlers.onDropped(peer, messages)),
       onRefused: (...refusal) => notify(() => refusals.add(...refusal)),
-      // An error from these becomes the client's response: see `ServedClient`.
+      // An error from the next three handlers becomes the client's response: see `ServedClient`.
       onCall: callHandler(responderOf(handlers)),
       onStream: (request, context) => handlers.onStream(request, context),
       onDuplex: (request, messages, context) => duplexResponses(handlers, request, messages, context),
@@ -435,7 +436,7 @@ export class FrameTransport implements Transport {
       onFound: (peer, found) => handlers.onFound?.(peer, found),
       onOtherCluster: (peer, address, cluster) => handlers.onOtherCluster?.(peer, address, cluster),
       onOriginalRunning: (peer) => {
-        // A refused copy that stayed reachable would take its original's place at that one's next restart.
+        // A refused copy that stayed reachable would take its original's place when the original next restarts.
         this.#peers?.close();
         handlers.onOriginalRunning?.(peer);
       },
@@ -530,13 +531,16 @@ export class FrameTransport implements Transport {
     const handlers = this.#handlers;
     if (this.#state !== 'started' || handlers === undefined)
       throw new UnavailableError('cannot connect to this node: it is not running', 'not_applied');
-    const connectionOf = (end: Channel): Connection =>
-      new Connection(end, NO_OWNER, this.#flusher, this.#connectionOptions);
+    const frames = new LocalFrames();
+    const connectionOf = (end: Channel, received: FrameType): Connection => {
+      const options = { ...this.#connectionOptions, framing: () => unfragmentedFraming(received) };
+      return Object.assign(new Connection(end, NO_OWNER, this.#flusher, options), { local: frames });
+    };
     const local = new LocalChannel();
     this.#track(local.ended);
     const presentsCertificate = asNode || portAccess(this.dataPort).type === 'needsCertificate';
     const security = (): Channel['security'] => (presentsCertificate ? ownSecurity(this.#tls) : undefined);
-    // Read again when the certificate expires: the connection outlives it.
+    // The credentials are read again when the certificate expires, because the connection outlives it.
     const credentials = {
       get security() {
         return security();
@@ -544,8 +548,8 @@ export class FrameTransport implements Transport {
     };
     // The listener's admission limits sockets, so it has nothing to count.
     const guard = new ConnectionGuard(this.#gate, credentials, () => undefined);
-    this.#serve(connectionOf(local), guarded(handlers, guard, local.remote));
-    return new PipelinedClient(connectionOf(local.other), this.#limits, this.#timings, { duplex: true });
+    this.#serve(connectionOf(local, 'client'), guarded(handlers, guard, local.remote));
+    return new PipelinedClient(connectionOf(local.other, 'server'), this.#limits, this.#timings, { duplex: true });
   }
 
   #serve(connection: Connection, handlers: ServiceHandlers): ServedClient {
@@ -610,7 +614,7 @@ export class FrameTransport implements Transport {
     return this.#peers.send(to, envelopes);
   }
 
-  /** A peer's counters are dropped once no connection to it is kept. */
+  /** The traffic of each peer. A peer's counters are dropped once no connection to it is kept. */
   traffic(): ReadonlyMap<NodeId, PeerTraffic> {
     return this.#peers?.traffic() ?? new Map<NodeId, PeerTraffic>();
   }
@@ -634,7 +638,7 @@ export class FrameTransport implements Transport {
   async #close(): Promise<void> {
     this.#state = 'closing';
     this.#closed.abort();
-    // The caller of `start` gets any error. This only waits for it to settle.
+    // The caller of `start` gets any error. Closing only waits for the start to settle.
     await this.#starting?.catch(() => undefined);
     this.#clock?.stop();
     const closed = this.#listener?.close();

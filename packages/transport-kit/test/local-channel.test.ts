@@ -30,12 +30,10 @@ describe('a local channel', () => {
     expect([channel.unsent, ...events]).to.deep.equal([0, ['drain'], ['1,2']]);
   });
 
-  it('delivers copies of the written frames before it closes', async () => {
+  it('delivers the written frames before it closes', async () => {
     const channel = new LocalChannel();
     const events = eventsOf(channel.other);
-    const frame = Uint8Array.of(1);
-    channel.write(frame);
-    frame.fill(0);
+    channel.write(Uint8Array.of(1));
     channel.close(1001, 'closing');
     await channel.ended;
     expect(events).to.deep.equal(['1', 'closing']);

@@ -11,7 +11,7 @@ function sender({ freesFrames = true, isStuck = false } = {}) {
   const frames: Uint8Array[] = [];
   const nothing = (): void => undefined;
   const channel = {
-    ...{ freesFrames, isOpen: true, unsent: 0, attach: nothing, cork: nothing, uncork: nothing },
+    ...{ freesFrames, isOpen: true, unsent: 0, received: 0, attach: nothing, cork: nothing, uncork: nothing },
     write(frame: Uint8Array): void {
       frames.push(frame);
       if (isStuck) this.unsent += frame.length;
@@ -30,7 +30,14 @@ function sender({ freesFrames = true, isStuck = false } = {}) {
     const messages = frames.flatMap((frame) => reader.read(frame));
     return messages.map(({ bytes }) => `${bytes.length} of ${[...new Set(bytes)].join()}`);
   };
-  return { frames, send, received };
+  const drain = (): void => {
+    channel.unsent = 0;
+    connection.onDrain();
+  };
+  const tick = (): void => connection.tick(0, { interval: 1_000, timeout: 1_000 });
+  const blocks = (): Set<ArrayBufferLike> =>
+    new Set(frames.filter(({ buffer, length }) => buffer.byteLength > length).map(({ buffer }) => buffer));
+  return { frames, send, received, drain, tick, blocks };
 }
 
 describe('send memory', () => {
@@ -54,8 +61,39 @@ describe('send memory', () => {
 
   it('is one block at most for a reader that has stopped', () => {
     const slow = sender({ isStuck: true });
-    for (let i = 0; i < 10; i++) slow.send(i);
-    expect(slow.frames.filter(({ buffer, length }) => buffer.byteLength > length)).to.have.length(1);
+    for (let i = 0; i < 10; i++) {
+      slow.send(i);
+      if (i % 3 === 2) slow.tick();
+    }
+    expect(slow.blocks().size).to.equal(1);
+    sender().send(99);
+    expect(slow.received()).to.deep.equal(Array.from({ length: 10 }, (_, i) => `100 of ${i}`));
+  });
+
+  it('is used again once a connection has drained', () => {
+    const slow = sender({ isStuck: true });
+    for (let i = 0; i < 100; i++) {
+      slow.send(i, 200_000);
+      expect(slow.frames.at(-1)?.subarray(-1000)).to.deep.equal(new Uint8Array(1000).fill(i));
+      slow.drain();
+    }
+    expect(slow.blocks().size).to.be.at.most(2);
+  });
+
+  it('keeps queued messages intact while other connections send', () => {
+    const [slow, other] = [sender({ isStuck: true }), sender()];
+    for (let i = 0; i < 40; i++) {
+      slow.send(i, 200_000);
+      other.send(99, 200_000);
+    }
+    const received: string[] = [];
+    while (slow.frames.length > 0) {
+      other.send(99, 200_000);
+      received.push(...slow.received());
+      slow.frames.length = 0;
+      slow.drain();
+    }
+    expect(received).to.deep.equal(Array.from({ length: 40 }, (_, i) => `200000 of ${i}`));
   });
 
   it('is allocated separately for data that does not fit the block', () => {

@@ -52,7 +52,7 @@ export class OwnServer implements UpgradeSource {
       const reason = listenFailure(error);
       throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
     }
-    // Such as EMFILE at accept: the connection is lost, the listener is not.
+    // After an error such as EMFILE at accept, the connection is lost, but the listener is not.
     this.#server.on('error', (error) => this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'));
     return (this.#server.address() as AddressInfo).port;
   }

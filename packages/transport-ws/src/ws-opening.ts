@@ -45,7 +45,7 @@ export class WsOpening implements Opening {
     this.ended = new Promise((resolve) => ws.once('close', () => resolve()));
     // A failure without a cause counts as an unreachable node.
     const onError = (error: Error): void =>
-      events.onFailed(error.message, isTransientStatus(status) ? undefined : error);
+      events.onFailed(error.message, isTransientStatus(status) ? undefined : Object.assign(error, { status }));
     ws.on('error', onError);
     let socket: Socket | undefined;
     ws.once('upgrade', (response) => (socket = response.socket));

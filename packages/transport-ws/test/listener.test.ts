@@ -90,6 +90,18 @@ describe('listener', () => {
     raw.ws.terminate();
   });
 
+  it('treats the callers of a proxy on its machine as remote', async () => {
+    const [node, insecure] = [await start(), await start({ insecure: true })];
+    for (const name of ['Forwarded', 'Via', 'X-Forwarded-For', 'X-Forwarded-Host', 'X-Forwarded-Proto', 'X-Real-IP']) {
+      const headers = { [name]: '127.0.0.1' };
+      const { status, body } = await get(node.port, '/lol', { ...UPGRADE, ...headers });
+      expect([status, body.includes(`a proxy has set ${name.toLowerCase()}`)], body).to.deep.equal([403, true]);
+      const raw = await Raw.open(insecure.address, { headers });
+      expect(raw.ws.readyState).to.equal(WebSocket.OPEN);
+      raw.ws.terminate();
+    }
+  });
+
   it('upgrades a request with 15 KiB of cookies', async () => {
     const node = await start();
     const raw = await Raw.open(node.address, { headers: { Cookie: `login=${'x'.repeat(15 * 1024)}` } });

@@ -126,6 +126,11 @@ describe("a transport on its user's server", () => {
     expect(await call(await start({ server, insecure: true }))).to.equal('query');
   });
 
+  it('refuses the callers of a proxy before its server', async () => {
+    const node = await start({ server: await listening(createServer(echo)) });
+    expect(await failureOf(Raw.open(node.address, { headers: { 'X-Forwarded-For': '192.0.2.1' } }))).to.include('403');
+  });
+
   it('refuses to advertise an address beyond loopback without TLS', () => {
     const server = createServer();
     expect(() => new WsTransport({ server, advertise: 'ws://n1.example' })).to.throw(InsecurePortError);
@@ -200,6 +205,7 @@ describe("a transport on its user's server", () => {
       const node = await start({ server: await listening(secure({ ...own })), tls });
       node.transport.reload({ tls: { ...next.issue('a'), ca: next.cert } });
       expect(await call(node, { ca: (own ? authority : next).cert })).to.equal('query');
+      expect(node.refused.join().includes('`server` keeps its own'), 'a warning').to.equal(own !== undefined);
     }
   });
 

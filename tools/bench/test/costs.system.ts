@@ -3,7 +3,7 @@ import path from 'node:path';
 import { promiseHooks } from 'node:v8';
 import { KvsApp } from '@lolraft/kvs';
 import { KvsClient } from '@lolraft/kvs-client';
-import { DEFAULT_GROUP, RaftHost } from '@lolraft/raft-core';
+import { DEFAULT_GROUP, EntryBatch, EntryKind, RaftHost } from '@lolraft/raft-core';
 import { WalStorage } from '@lolraft/storage-wal';
 import { freePorts, makeDataFolder, until } from '@lolraft/tool-process-kit';
 import { WsClientTransport, WsTransport } from '@lolraft/transport-ws';
@@ -25,6 +25,24 @@ interface Costs {
   arrays: number;
   /** Bytes copied into a new array or by `set`, in multiples of the value size. */
   copies: number;
+  /** The same for the two fixed buffers in which checksums are computed. `copies` leaves those out. */
+  summed: number;
+}
+
+/** The arrays into which the verification of a batch copies its entries. */
+function checksumBuffers(): Set<Uint8Array> {
+  const proposal = { kind: EntryKind.Command, session: 0, sequence: 0, payload: VALUE };
+  const batch = EntryBatch.pack(1, 1, 1, new Array<typeof proposal>(8).fill(proposal));
+  const buffers = new Set<Uint8Array>();
+  const set = Reflect.get(Uint8Array.prototype, 'set');
+  Uint8Array.prototype.set = function (source, offset) {
+    buffers.add(this);
+    set.call(this, source, offset);
+  };
+  batch.verify();
+  Reflect.deleteProperty(Uint8Array.prototype, 'set');
+  expect(buffers.size).to.equal(2);
+  return buffers;
 }
 
 const writeCalls = (): number => Number(/^syscw: (\d+)/m.exec(readFileSync(IO, 'utf8'))?.[1]);
@@ -32,9 +50,10 @@ const writeCalls = (): number => Number(/^syscw: (\d+)/m.exec(readFileSync(IO, '
 /** Counts until the returned function is called. */
 function countMemory(costs: Costs): () => void {
   const Plain = Uint8Array;
+  const summed = checksumBuffers();
   const set = Reflect.get(Plain.prototype, 'set');
   Plain.prototype.set = function (source, offset) {
-    costs.copies += source.length / VALUE.length;
+    costs[summed.has(this) ? 'summed' : 'copies'] += source.length / VALUE.length;
     set.call(this, source, offset);
   };
   globalThis.Uint8Array = new Proxy(Plain, {
@@ -112,7 +131,7 @@ describe('what a call of kvs costs, over sockets and on a disk', function () {
   async function expectCosts(call: (i: number) => Promise<unknown>, together: number, bounds: Costs): Promise<void> {
     const rounds = together === 1 ? 100 : 10;
     const resumeLockChecks = await suspendLockChecks();
-    const costs: Costs = { writes: -writeCalls(), syncs: 0, promises: 0, arrays: 0, copies: 0 };
+    const costs: Costs = { writes: -writeCalls(), syncs: 0, promises: 0, arrays: 0, copies: 0, summed: 0 };
     const ends = [
       resumeLockChecks,
       countMemory(costs),
@@ -131,8 +150,9 @@ describe('what a call of kvs costs, over sockets and on a disk', function () {
   }
 
   it('a put among many', () =>
-    expectCosts(put, 256, { writes: 0.8, syncs: 0.2, promises: 3.3, arrays: 0.1, copies: 28 }));
-  it('a put alone', () => expectCosts(put, 1, { writes: 13, syncs: 3.1, promises: 95, arrays: 3, copies: 50 }));
+    expectCosts(put, 256, { writes: 0.8, syncs: 0.2, promises: 3.3, arrays: 0.1, copies: 28, summed: 14 }));
+  it('a put alone', () =>
+    expectCosts(put, 1, { writes: 13, syncs: 3.1, promises: 95, arrays: 3, copies: 50, summed: 14 }));
   it('a read among many', () =>
-    expectCosts(get, 256, { writes: 0.5, syncs: 0.01, promises: 2.9, arrays: 1.1, copies: 5.8 }));
+    expectCosts(get, 256, { writes: 0.5, syncs: 0.01, promises: 2.9, arrays: 1.1, copies: 5.8, summed: 0 }));
 });

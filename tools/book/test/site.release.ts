@@ -115,6 +115,14 @@ describe('the book', () => {
         await page.waitForURL((url) => url.href.includes(target));
       });
 
+    it('ranks the entry of a member first', async () => {
+      const page = await browser.open(book.url('reference/glossary.html'));
+      await page.locator('.VPSwitchAppearance[title^="Switch"]').first().waitFor();
+      await page.getByRole('button', { name: 'Search' }).click();
+      await page.locator('#localsearch-input').fill('RaftApp.install');
+      expect(await page.locator('.results li a').first().getAttribute('href')).to.match(/^\/api\/.*#RaftApp$/);
+    });
+
     it('draws diagrams in the colours of the light and the dark theme', async () => {
       const page = await browser.open(book.url('architecture.html'));
       const colours = () =>

@@ -187,7 +187,7 @@ export async function run(options: RunOptions, log: (line: string) => void): Pro
     // The checks look for each replica on a fixed host, so the service must not balance itself meanwhile.
     await store?.pause(RECOVERY);
     await store?.waitUntilStable(1, MOVES);
-    await store?.checkAll();
+    await store?.checkAll(RECOVERY);
     const baseline = await takeBaseline(cluster);
     const revision = await checkAgreement(cluster, RECOVERY);
     await Promise.all(watching.map((watcher) => watcher.watchAll(revision, AbortSignal.timeout(RECOVERY))));

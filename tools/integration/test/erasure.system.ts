@@ -1,9 +1,10 @@
+import path from 'node:path';
 import { sqlite } from '@lolraft/app-sqlite';
 import { shardApp } from '@lolraft/sharding/declared';
 import { freePort, SQLITE_BINDING, until } from '@lolraft/tool-process-kit';
 import { filesWith } from '@lolraft/tool-storage-testkit';
 import { expect } from 'chai';
-import { defineApp, start } from 'lolraft';
+import { defineApp, RocksStorage, start } from 'lolraft';
 import { describe, it } from 'mocha';
 import { compact, newFolder, NOTES, ON_SQLITE, QUIET, SHORT_SESSIONS, TEXT } from './support/erasure.js';
 import { blocksOf } from './support/pages/pages.js';
@@ -69,6 +70,24 @@ describe('raftctl compact', function () {
     await node.commands.exec('DELETE FROM places');
     expect((await compact(n1)).stdout).to.include('n1: compacted and erased');
     expect(filesWith(folder.path, ID)).to.deep.equal([]);
+  });
+
+  it('fails for a storage that cannot erase, unless it is only to drop the log', async () => {
+    using folder = newFolder();
+    const n1 = `ws://127.0.0.1:${await freePort()}`;
+    const storage = Object.assign(await RocksStorage.open(path.join(folder.path, 'own')), {
+      eraseCompacted: undefined,
+    });
+    const options = { id: 'n1', members: { n1 }, folder: folder.path, storage, ...QUIET };
+    await using node = await start({ ...options, app: NOTES });
+    await until(
+      async () => (await Promise.allSettled([node.raft.tune(SHORT_SESSIONS)]))[0].status === 'fulfilled',
+      'short sessions',
+    );
+    await node.commands.add(['a', TEXT]);
+    const { ok, stdout } = await compact(n1);
+    expect(stdout).to.match(/NOT ERASED: its storage cannot erase.*--no-erase/s);
+    expect([ok, (await compact(n1, '--no-erase')).ok]).to.deep.equal([false, true]);
   });
 
   it('erases it from shards, also from the group that its key has left', async () => {

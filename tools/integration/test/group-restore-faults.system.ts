@@ -18,6 +18,8 @@ const access = { tokens: [writer.record, admin.record], certificates: [], anonym
 /** Three processes with groups, and the clients of a test. */
 class Nodes implements AsyncDisposable {
   readonly processes = new ProcessCluster({ isReady: (_, output) => output.includes('the program runs') });
+  /** The latest line of progress that raftctl has shown. */
+  progress = '';
   #program = '';
   #client: RaftClient | undefined;
 
@@ -74,7 +76,7 @@ class Nodes implements AsyncDisposable {
       drained: () => Promise.resolve(),
       print,
       note: print,
-      progress: () => undefined,
+      progress: (line = '') => void (this.progress = line),
       ask: () => Promise.resolve(''),
     };
     const token = this.processes.file('token', admin.token);
@@ -182,6 +184,8 @@ describe('groups, with processes that are killed', function () {
     const first = nodes.raftctl('init', '--from', backup);
     for (const id of IDS) await nodes.runs(id, 'anna');
     await nodes.group('anna').write(Buffer.from('later'));
+    // A command that loses its node before it waits for the groups fails with another message.
+    await until(() => nodes.progress.includes('groups are left'), 'init waits for the groups');
     // Only the disks of n2 and n3 remember the backup.
     await Promise.all(IDS.map((id) => nodes.processes.kill(id)));
     nodes.processes.wipe('n1');

@@ -120,7 +120,6 @@ describe('raftctl changes a node in all groups of start', function () {
     await cluster.stop('n2');
     const result = await raftctl('remove', 'n2');
     expect(result.code, result.text).to.equal(0);
-    expect(result.text).to.include('n2 does not respond. A group that only n2 has is left out, and is lost');
     expect(await hostsOf('main', 'all')).to.deep.equal(['n1,n4', 'n1,n4']);
   });
 });
@@ -203,6 +202,26 @@ describe('raftctl and the groups of a node that is down', function () {
     expect(await hostsOf('main', 'pair')).to.deep.equal(['n1,n2,n3', 'n1,n2']);
     await node('n1').leaveGroup('pair');
     expect(await node('n2').group('pair').read(null)).to.equal(7);
+  });
+
+  it('retires it only with consent if it may have the only copy of a group', async () => {
+    await createGroups({ all: ['n1', 'n2', 'n3'] });
+    await node('n2').createGroup('solo', { members: ['n2'] });
+    await node('n1').createGroup('moved', { members: ['n1'] });
+    await node('n2').joinGroup('moved');
+    await node('n1').leaveGroup('moved');
+    await cluster.stop('n2');
+    await startSuccessor();
+    for (const { code, text: said } of [await raftctl('remove', 'n2', '--yes', '--force'), await replace()]) {
+      expect(code, said).to.equal(1);
+      expect(said).to.match(
+        /n2 does not respond, and may have the only copy of 2 groups \(moved, solo\).*--drop-groups/,
+      );
+    }
+    expect(await hostsOf('main', 'all')).to.deep.equal(['n1,n2,n3', 'n1,n2,n3']);
+    const removed = await raftctl('remove', 'n2', '--drop-groups');
+    expect(removed.code, removed.text).to.equal(0);
+    expect(await hostsOf('main', 'all')).to.deep.equal(['n1,n3', 'n1,n3']);
   });
 
   it('moves it in all its groups', async () => {

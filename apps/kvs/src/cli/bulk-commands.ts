@@ -18,7 +18,7 @@ const BATCH_BYTES = 256 * 1024;
 /** An error message shows at most this many bytes of a key. */
 const SHOWN_KEY_BYTES = 200;
 
-/** Every dump drops these, and a client cannot count the last three. */
+/** The warning about what every dump drops. A client cannot count the last three items. */
 const NOT_DUMPED =
   "a dump has no revisions, versions, history, history limits, fencing tokens of guards, or etcd's users and roles. " +
   'To keep those, use "kvs snapshot save"';
@@ -97,7 +97,7 @@ async function checkedInput(partial: boolean | undefined): Promise<Readable> {
 }
 
 /**
- * Writes in one transaction or, if the keys are in several shards, in one for each of them.
+ * Writes a batch in one transaction or, if the keys are in several shards, in one for each of them.
  * @yields the number of keys of each transaction.
  */
 async function* write(

@@ -52,7 +52,7 @@ export class LoadedLeases {
   /** The number of keys that rule 3 has left out. */
   expiredKeys = 0;
   readonly #client: KvsClient;
-  /** By the id in the dump. Undefined once the lease has ended. */
+  /** The id of each lease in the store, by its id in the dump. Undefined once the lease has ended. */
   readonly #ids = new Map<number, number | undefined>();
 
   constructor(client: KvsClient) {
@@ -77,7 +77,7 @@ export class LoadedLeases {
     return left === 0 ? undefined : (await this.#client.leases.grant(Math.max(left, MIN_LEASE_TTL))).id;
   }
 
-  /** Call it after the store has refused one of the leases. Returns the pairs that can still be written. */
+  /** Finds the ended leases after the store has refused one, and returns the pairs that can still be written. */
   async dropEnded(batch: readonly LeasedPair[]): Promise<LeasedPair[]> {
     const present = await existing(
       this.#client,

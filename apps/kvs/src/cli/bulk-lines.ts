@@ -38,7 +38,7 @@ export interface NumberedPair extends Pair {
 /** Ends a dump that has failed. Every release refuses to load it, so a pipe into `load` fails too. */
 export const FAILURE_LINE = Buffer.from('{"incomplete":true}');
 
-/** Holds each pair back until it knows whether that is the last. */
+/** Encodes pairs as the lines of a dump. It holds each pair back until it knows whether that pair is the last. */
 export async function* dumpLines(pairs: AsyncIterable<Pair>): AsyncGenerator<Uint8Array, void, undefined> {
   let held: Pair | undefined;
   let count = 0;
@@ -106,7 +106,7 @@ interface ParsedLine {
 
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
-/** Undefined for a blank line. */
+/** Parses one line of a dump. Returns undefined for a blank line. */
 function parsePair(line: Buffer, where: string, notice: Notice): ParsedLine | undefined {
   let parsed: unknown;
   try {
@@ -143,7 +143,7 @@ function countOf(mark: unknown): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
-/** Undefined unless it is an object: other JSON, such as that of `kvs range`, has only the id, and no time. */
+/** Parses a line's lease, if it is an object: other JSON, such as that of `kvs range`, has only the id, and no time. */
 function leaseOf(json: unknown, where: string): LeaseTime | undefined {
   if (typeof json !== 'object' || json === null) return undefined;
   const { id, ttl, left } = fieldsOf(json);

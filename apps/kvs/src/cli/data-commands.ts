@@ -51,7 +51,7 @@ async function valueOf(text: string | undefined, { file, ...options }: ValueFlag
   if (text !== undefined && text !== '-') return decodeText(text, encodingOf(options), 'the value');
   if (text === undefined && commandProcess().stdin.isTTY) processTerminal.note('kvs: type the value, then Ctrl-D');
   const bytes = await readStdin(MAX_VALUE_BYTES);
-  // Probably a mistake: an unset shell variable expands to no argument, and a script's input may be empty.
+  // No value is probably a mistake: an unset shell variable expands to no argument, and a script's input may be empty.
   if (text === undefined && bytes.length === 0)
     throw new InvalidArgumentError("there is no value, and standard input is empty; an empty value is ''");
   return bytes;
@@ -182,7 +182,7 @@ interface DeleteFlags extends GuardFlags {
 }
 
 interface Deletion {
-  /** Absent for a delete in parts. */
+  /** The store's revision after the delete. Absent for a delete in parts. */
   readonly revision?: number;
   readonly deleted: number;
 }

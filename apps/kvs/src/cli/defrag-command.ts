@@ -15,7 +15,7 @@ These leave out the log, which can keep a few hundred MiB until later writes shr
 --timeout does not limit the work. Exit codes: 1 if a node or one of its groups has failed, else 0.
 `;
 
-/** The failure of a node has no group. */
+/** The report of one group, or the failure of a node, which names no group. */
 type Report = DefragmentReport | { readonly error: string };
 
 async function* defragment(client: RaftClient, node: string): AsyncGenerator<Report> {

@@ -74,7 +74,7 @@ export function isBinary(bytes: Uint8Array): boolean {
 }
 
 const NEWLINE = Buffer.from('\n');
-/** Between a key and its value. */
+/** The separator between a key and its value. */
 export const TAB = Buffer.from('\t');
 
 /** Bytes for display: unchanged, unless the user chose hex or base64. */

@@ -55,7 +55,7 @@ function revoke(): Command {
     .action(async (text: string, options: ClientOptions) => {
       await withClient(options, async (client) => {
         const id = leaseId(text);
-        // First, so that a revocation that has succeeded is not reported as a failure.
+        // The check for shards comes first, so that a revocation that has succeeded is not reported as a failure.
         const isSharded = await hasShards(client);
         const { revision, deleted } = await client.leases.revoke(id);
         const count = isSharded ? countOnShards(deleted) : deleted;

@@ -31,7 +31,7 @@ function warn(lines: readonly string[]): void {
 
 const INTERVAL_MS = 500;
 
-/** Prints again whenever something has changed, until it is interrupted. */
+/** Prints the status again whenever it has changed, until the process is interrupted. */
 async function watch(client: KvsClient, endpoints: readonly string[], json: boolean): Promise<number> {
   const interrupted = new AbortController();
   process.once('SIGINT', () => {

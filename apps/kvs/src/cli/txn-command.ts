@@ -10,7 +10,7 @@ import { txnView } from '../api/json/views.js';
 import { printBytes, readStdin, readValueFile, TAB } from './io.js';
 import { addClientOptions, type ClientOptions, refuseEncoding, withClient } from './session.js';
 
-/** The largest value is 32 MiB, and JSON may write a byte as six. */
+/** The size limit of a transaction's JSON. The largest value is 32 MiB, and JSON may write a byte as six. */
 const MAX_BYTES = 6 * MAX_RESPONSE_BYTES;
 
 const HELP = `

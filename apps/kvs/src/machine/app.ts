@@ -121,6 +121,7 @@ const KVS_APP_OPTIONS = {
 /** The key-value store as the app of a Raft group. */
 export class KvsApp implements RaftApp {
   readonly hasPrivateLog = true;
+  readonly hasNewResponses = true;
   /** Change `format` if a response, or the encoding of a state, changes by a single byte. */
   readonly comparison: AppComparison = {
     format: 'kvs 2',
@@ -132,7 +133,7 @@ export class KvsApp implements RaftApp {
       return { read: () => comparedState(view) };
     },
   };
-  /** @internal Undefined without a folder. */
+  /** @internal The files that hold the state. Undefined without the option `folder`. */
   readonly durableState: StateFiles | undefined;
   readonly #maxValueBytes: number;
   readonly #quota: Quota;
@@ -202,14 +203,14 @@ export class KvsApp implements RaftApp {
     return this.#store;
   }
 
-  /** Call it after `store` has changed. */
+  /** Updates the quota warnings and notifies the listeners. Call it after `store` has changed. */
   protected changed(): void {
     this.#warnings.update({ quota: this.#quota.bytes, used: this.#usedBytes, history: this.#store.history.bytes });
     this.#onChange();
     this.durableState?.changed();
   }
 
-  /** @internal Absent in a store that has all keys. */
+  /** @internal Whether this store serves the keys of a command. Absent in a store that has all keys. */
   protected servesKeysOf?(command: Command): boolean;
 
   /** Whether this store decides about the lease, if there is one. A store without shards decides about all. */
@@ -308,7 +309,7 @@ export class KvsApp implements RaftApp {
   }
 
   /**
-   * Failures other than these are encoded in the response.
+   * Runs a query. Failures other than those below are encoded in the response.
    * @throws {ProtocolError | UnknownEntryError} if the bytes are not a query.
    * @throws {PermissionDeniedError} if etcd's users are enabled, and a query for keys names no user.
    */

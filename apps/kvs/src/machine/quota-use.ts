@@ -9,7 +9,7 @@ const FULL_FRACTION = 1 / 100;
  * and the alarm `NOSPACE` report the store as full. Its nodes stay ready.
  */
 const FULL_BYTES = 2 * 2 ** 20;
-/** That fraction of a small quota is less than an ordinary put, so a store is also full if such a put does not fit. */
+/** The size of an ordinary put. A store is also full if that does not fit: `FULL_FRACTION` of a small quota is less. */
 const SMALL_PUT_BYTES = 8 * 2 ** 10;
 /** The fractions of the quota at which a store is nearly full, and below which that warning is re-armed. */
 const NEARLY_FULL_AT = 0.8;
@@ -43,9 +43,9 @@ export function availableBytes(use: QuotaUse): number {
   return Math.max(0, use.quota - neededBytes(use));
 }
 
-/** Fullness depends only on the state, so followers report the same as the leader. The smallest puts may still fit. */
+/** Whether a store is full. Only its state counts, so followers agree with the leader. Tiny puts may still fit. */
 export function isFull(use: QuotaUse): boolean {
-  // The half keeps an empty store from being full.
+  // The cap at half the quota keeps an empty store from being full.
   const least = Math.min(SMALL_PUT_BYTES, use.quota / 2);
   return availableBytes(use) < Math.max(least, Math.min(use.quota * FULL_FRACTION, FULL_BYTES));
 }
@@ -68,7 +68,7 @@ export class QuotaWarnings {
     this.#warn = warn;
   }
 
-  /** Call it after each change of the use. */
+  /** Warns if the store has become nearly full or full. Call it after each change of the use. */
   update(use: QuotaUse): void {
     // A very small store is full below the thresholds.
     const part = isFull(use) ? 1 : neededBytes(use) / use.quota;

@@ -47,7 +47,7 @@ export class StoreHistory {
   #timer: Timer | undefined;
   /** The marks of this leader term, oldest first. Earlier revisions count as written at the first mark. */
   #marks: Mark[] = [];
-  /** The oldest first. */
+  /** The compactions that `compactOldest` has queued, oldest first. */
   #compactions: Compaction[] = [];
 
   constructor(deps: StoreDeps, options: HistoryOptions) {
@@ -139,7 +139,7 @@ export class StoreHistory {
   /** Compacts all history. @throws {NotLeaderError} if this node does not lead. */
   async compact(): Promise<void> {
     const { app, group, leadership } = this.#deps;
-    // After this, the store has all acknowledged writes.
+    // Once the leadership is confirmed, the store has all acknowledged writes.
     await leadership.confirm();
     const { revision, compactRevision } = app.store;
     if (revision > compactRevision)
@@ -153,7 +153,7 @@ export class StoreHistory {
     await group.write(payload, { acknowledge: 'apply' }, NO_FORWARDING);
   }
 
-  /** Never rejects: after a failure, this leader or the next one decides again. */
+  /** Proposes a command as leader. Never rejects: after a failure, this leader or the next one decides again. */
   async #write(command: Command, acknowledge: 'commit' | 'apply' = 'commit'): Promise<void> {
     const payload = this.#deps.app.ownCommand(command);
     await this.#deps.group.write(payload, { acknowledge }, NO_FORWARDING).catch(() => undefined);

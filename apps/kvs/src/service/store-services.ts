@@ -17,7 +17,7 @@ export class StoreServices {
     this.history = new StoreHistory(deps, options);
   }
 
-  /** Call it on each change of role, term or leader. */
+  /** Starts or stops the leader's work. Call it on each change of role, term or leader. */
   stateChanged(): void {
     this.leases.stateChanged();
     this.history.stateChanged();

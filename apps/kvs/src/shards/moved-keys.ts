@@ -14,11 +14,11 @@ import { explicitHistoryBytes } from './retention.js';
  * for each key its record in snapshot format, prefixed by its length as a 32-bit little-endian integer.
  */
 const VERSION = 1;
-/** Used if there are leases. The revision is followed by their count, then the id and TTL of each, all as varints. */
+/** The format with leases. The revision is followed by their count, then the id and TTL of each, all as varints. */
 const LEASED_VERSION = 2;
 /**
- * Used if the shard has an explicit history limit. The revision is followed by that limit in bytes, then by the lease
- * count, even if it is 0.
+ * The format for a shard with an explicit history limit. The revision is followed by that limit in bytes, then by the
+ * lease count, even if it is 0.
  */
 const RETENTION_VERSION = 4;
 /** Maximum number of leases in one piece. Each takes at most 16 bytes. */
@@ -52,7 +52,7 @@ export function encodeKeys(store: Store, bounds: Bounds, maxBytes: number): Enco
 
 interface SelectedKeys extends Pick<EncodedKeys, 'next'> {
   readonly head: Buffer;
-  /** Valid until the store changes. */
+  /** The selected versions. They are valid until the store changes. */
   readonly versions: readonly Version[];
   /** The length of the encoding. */
   readonly size: number;
@@ -114,7 +114,7 @@ export interface DecodedKeys {
   /** The explicit history limit of the source shard, if it has one. */
   readonly pastBytes?: number | undefined;
   readonly leases: readonly MovedLease[];
-  /** Views into the input, not copies. */
+  /** The records of the keys, as views into the input, not copies. */
   readonly records: readonly Uint8Array[];
 }
 

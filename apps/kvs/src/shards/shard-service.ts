@@ -102,7 +102,7 @@ export class ShardService {
     return shard;
   }
 
-  /** @throws {NotLeaderError} A follower may be far behind. */
+  /** Serves a long poll for ended leases. @throws {NotLeaderError} on a follower, which may be far behind. */
   async #endedLeases(request: Uint8Array, signal: AbortSignal): Promise<Uint8Array> {
     const [generation = '', count = '', group = ''] = new TextDecoder().decode(request).split(' ');
     const { leadership, ends } = this.#shardOf(group);
@@ -126,10 +126,10 @@ export class ShardService {
     const shard = this.#shards.get(group);
     if (shard === undefined) throw new GroupNotFoundError(group);
     const isOwner = (): boolean => ids.every((id) => shard.app.isHomeOf(id));
-    // Check before too: a lease that has not arrived yet would be reported as ended.
+    // Check the owner before the call too: a lease that has not arrived yet would be reported as ended.
     const wasOwner = isOwner();
     const response = await call(shard.services.leases);
-    // Check again: only now has the node confirmed its leadership and applied every acknowledged write.
+    // Check the owner again: only now has the node confirmed its leadership and applied every acknowledged write.
     if (!wasOwner || !isOwner())
       throw new AppError(NOT_HERE, 'another shard decides about these leases: look at the map of shards');
     for (const id of ids) this.#deps.onLeaseCall(group, id);
@@ -177,8 +177,8 @@ export class ShardService {
   }
 
   /**
-   * Call it after a shard has changed. The leader of one shard cannot compact a shard that another node leads. So each
-   * node compacts its own shards shortly before the quota is reached, whichever shard gets the puts.
+   * Compacts the shards that this node leads shortly before the quota is reached, whichever shard gets the puts: the
+   * leader of one shard cannot compact a shard that another node leads. Call it after a shard has changed.
    */
   compactNearQuota(): void {
     const { used, quota } = this.#deps.quotaUse();

@@ -34,13 +34,13 @@ import { boundsOf } from './shard-bounds.js';
 export class ShardedKvsApp extends KvsApp implements ShardableApp {
   readonly #onServing: (rangesChanged: boolean) => void;
   readonly #knowsMap: () => boolean;
-  /** The boundaries are converted to byte keys. */
+  /** The ranges that this shard serves, with their boundaries converted to byte keys. */
   #serving: Serving = { held: [], stays: [], settled: 0 };
   #isInstalling = false;
   #hasWideBoundary = false;
   /** The revision of the backup, if this app holds one of its shards for a restore. */
   #backupRevision: number | undefined;
-  /** @internal A lease runs out once its shard serves, but its client may wait for the end of the restore. */
+  /** @internal Leases are restored last: one runs out once its shard serves, but its client may await the restore. */
   readonly restoredLast: KeyRange = { from: '', to: leaseRoutingKey(Number.MAX_SAFE_INTEGER + 1) };
 
   constructor({ onServing, knowsMap = () => true, ...options }: ShardedKvsAppOptions) {
@@ -82,7 +82,7 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
     this.#isInstalling = true;
   }
 
-  /** Rejects no kind of command, since the log may have any command from before the store was sharded. */
+  /** The keys of a command. No kind is rejected, since the log may have any command from before the sharding. */
   keysOfCommand(payload: Uint8Array): Keys {
     if (readNewRevisions(payload) !== undefined) return [];
     const { request } = readCommand(payload);
@@ -98,7 +98,10 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
     return this.#hasWideBoundary && !this.#isInstalling ? keys.filter((range) => !this.#holdsAllBytes(range)) : keys;
   }
 
-  /** Clients round a boundary with non-byte characters up to the next byte key. The extra range contains no key. */
+  /**
+   * Whether this shard holds all byte keys of a range. Clients round a boundary with non-byte characters up to the next
+   * byte key, and the extra range contains no key.
+   */
   #holdsAllBytes({ from, to }: KeyRange): boolean {
     return this.#serving.held.some((held) => held.from <= from && !endsAfter(to, held.to));
   }
@@ -150,7 +153,7 @@ export class ShardedKvsApp extends KvsApp implements ShardableApp {
     if (revision > this.store.revision) complete(this.store.advanceTo(revision, new WorkBudget()));
   }
 
-  /** Without the history, which does not move with the keys. */
+  /** The size of the shard without its history, which does not move with the keys. */
   sizeInBytes(): number {
     return this.store.memoryBytes - this.store.history.bytes;
   }

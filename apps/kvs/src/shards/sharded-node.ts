@@ -180,7 +180,7 @@ export function composeSharded(settings: ShardedSettings, firstSnapshot: Restore
     apps.set(group, app);
     return app;
   };
-  /** The first group has all data from before the store was sharded. */
+  /** The up-to-date store of the first group, which has all data from before the store was sharded. */
   const firstStore = async (host: RaftHost): Promise<Store | undefined> => {
     await host.group(DEFAULT_GROUP).read(PROBE_QUERY);
     return apps.get(DEFAULT_GROUP)?.store;

@@ -5,7 +5,7 @@ import { isLaterGroup } from '@lolraft/sharding/internal';
 
 /**
  * Refuses to run the data directory of a store with shards as one without.
- * @param groups that the settings name. A store without shards may use any names.
+ * @param groups The groups that the settings name. A store without shards may use any names.
  * @throws {InvalidArgumentError}
  */
 export function refuseStoredShards(

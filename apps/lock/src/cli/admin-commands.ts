@@ -55,7 +55,7 @@ function applySettings(quotas: Quotas, settings: readonly string[]): Quotas {
   const change: Partial<Record<keyof Quotas, number>> = {};
   for (const setting of settings) {
     const [name = '', value = ''] = setting.split('=', 2);
-    const quota = NAMES[name];
+    const quota = Object.hasOwn(NAMES, name) ? NAMES[name] : undefined;
     if (quota === undefined)
       throw new InvalidArgumentError(
         `there is no quota ${JSON.stringify(name)}; there are ${Object.keys(NAMES).join(', ')}`,

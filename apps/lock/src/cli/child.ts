@@ -56,7 +56,7 @@ export class Child {
   #hasExited = false;
   #isFinished = false;
   #lastSignalAt: number | undefined;
-  /** Set when the grace begins. Resolves when no process is left. */
+  /** The termination of all processes, set when the grace begins. It resolves when no process is left. */
   #ending: Promise<unknown> | undefined;
 
   private constructor([file = '', ...args]: readonly string[], options: ChildOptions, watcher: Watcher | undefined) {
@@ -87,7 +87,7 @@ export class Child {
   static async start(command: readonly string[], options: ChildOptions): Promise<Child> {
     const watcher = process.platform === 'win32' ? undefined : new Watcher(options.warn);
     try {
-      // Some failures are thrown and not emitted, such as that of a batch file.
+      // `spawn` throws some failures and does not emit them, such as the failure to start a batch file.
       const child = new Child(command, options, watcher);
       await once(child.#process, 'spawn');
       return child;
@@ -136,9 +136,9 @@ export class Child {
     return code === 0 && ProcessTree.now() - this.#lastSignalAt > this.#state.grace;
   }
 
-  /** Synchronous, so that the id cannot be reused meanwhile. */
+  /** Kills a process tree on Windows. The call is synchronous, so that the id cannot be reused meanwhile. */
   #killTree(pid: number): void {
-    // With the complete path, because Windows searches the current folder first.
+    // `taskkill` is run by its complete path, because Windows searches the current folder first.
     const taskkill = path.join(process.env['SystemRoot'] ?? 'C:\\Windows', 'System32', 'taskkill.exe');
     const options = { stdio: 'ignore', windowsHide: true, timeout: TASKKILL_TIMEOUT_MS } as const;
     const { status, error } = spawnSync(taskkill, ['/pid', String(pid), '/t', '/f'], options);

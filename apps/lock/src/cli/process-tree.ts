@@ -2,10 +2,10 @@
  * Finds and ends the processes of a command, on Linux and macOS.
  *
  * 1. A process belongs to the command if it has the command's marker in its environment, is in the command's own
- *    process group, has a parent that belongs to it, or belonged to it at an earlier look. The marker finds orphans,
+ *    process group, has a parent that belongs to it, or belonged to it at an earlier scan. The marker finds orphans,
  *    also in other sessions. The group of `lock` is never signalled, because its caller may be in it.
  * 2. Process ids are reused. So an id counts only together with its start time, and the group only until it is empty.
- * 3. A zombie has ended. Nobody reaps orphans if `lock` is process 1.
+ * 3. A zombie has ended. No process reaps orphans if `lock` is process 1.
  * 4. All processes get SIGTERM once, parents first. Those that start later may be cleaning up, and get none. At the
  *    deadline, all get SIGKILL, until none is left.
  *
@@ -18,7 +18,7 @@ export interface TreeState {
   readonly marker: string;
   /** Milliseconds between SIGTERM and SIGKILL. */
   readonly grace: number;
-  /** The start time of each process at the last look, by its id. */
+  /** The start time of each process at the last scan, by its id. */
   known: Record<number, number>;
   /** The id of the command, until it is reaped or its start time is known. */
   root?: number | undefined;
@@ -60,7 +60,7 @@ export class ProcessTree {
     return targets.length > 0;
   }
 
-  /** Sends a signal to one process, or to a group if `target` is negative. Returns whether that exists. */
+  /** Sends a signal to one process, or to a group if `target` is negative. Returns whether the target exists. */
   send(target: number, signal: NodeJS.Signals | 0): boolean {
     try {
       process.kill(target, signal);
@@ -79,7 +79,7 @@ export class ProcessTree {
     // A stopped process handles SIGTERM only after SIGCONT.
     if (this.#state.deadline === undefined) this.signal('SIGTERM', 'SIGCONT');
     this.#state.deadline ??= from + this.#state.grace;
-    // One look can miss a process that forks and exits meanwhile, so two in a row must find nothing.
+    // One scan can miss a process that forks and exits meanwhile, so two in a row must find nothing.
     for (let emptyLooks = 0; emptyLooks < 2; ) {
       const left = this.#state.deadline - ProcessTree.now();
       const isRunning = left > 0 ? this.find().length > 0 : this.signal('SIGKILL');
@@ -137,7 +137,7 @@ export class ProcessTree {
     return stat === '' ? [] : stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   }
 
-  /** Returns no text if the process has ended, or belongs to another user. */
+  /** Reads a file in /proc. Returns no text if its process has ended, or belongs to another user. */
   #readProcFile(file: string): string {
     try {
       return process.getBuiltinModule('node:fs').readFileSync(file, 'latin1');

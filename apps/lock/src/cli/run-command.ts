@@ -1,5 +1,6 @@
 import { milliseconds, missingUnitNote, processTerminal, wholeNumber } from '@lolraft/cli/internal';
 import type { Lock, LockClient } from '@lolraft/lock-client';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import { Command, Option } from 'commander';
 import { runHolding } from './run-holding.js';
 import { addClientOptions, type ClientOptions, reportFailure } from './session.js';
@@ -103,6 +104,8 @@ export function runCommand(): Command {
     .addHelpText('after', RUN_HELP)
     .action(async (name: string, command: readonly string[], options: RunOptions) => {
       await reportFailure(options.json === true, async () => {
+        if (options.weight !== undefined && options.permits === undefined)
+          throw new InvalidArgumentError('--weight needs --permits, which says how many the semaphore has');
         const { wait, ...holdOptions } = parseHoldOptions(options);
         const atLeast = options.atLeast === undefined ? {} : { atLeastFor: milliseconds(options.atLeast, 'at-least') };
         return runHolding({

@@ -61,7 +61,7 @@ export async function runAndRelease(
       report(signal.reason, options);
     }
   } finally {
-    // Both a release and the end of the session let the next holder begin, so both wait for this.
+    // Both a release and the end of the session let the next holder begin, so both wait for the command's processes.
     await child.finish();
   }
   if (signal.aborted) {

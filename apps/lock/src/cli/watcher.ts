@@ -2,12 +2,12 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import process from 'node:process';
 import { ProcessTree, type TreeState } from './process-tree.js';
 
-/** Keeps the last line of its input. Unless that is empty, it runs `PROGRAM` with it once the input is closed. */
+/** The watcher's shell script. Once its input is closed, it runs `PROGRAM` with the last line, unless that is empty. */
 const SCRIPT = `trap '' HUP INT QUIT TERM
 while read -r line; do state=$line; done
 [ -z "$state" ] || printf '%s(%s)' "$LOL_WATCHER_PROGRAM" "$state" | "$LOL_WATCHER_NODE" -`;
 
-/** Source text, so that it needs no file: `lock` may be a bundle, or be replaced while the command runs. */
+/** The watcher's program as source text, not a file: `lock` may be a bundle, or be replaced while the command runs. */
 const PROGRAM = `const Tree = ${ProcessTree.toString()};
 ((state) => new Tree(state, console.error).end(Tree.now() - process.uptime() * 1000))`;
 

@@ -33,7 +33,7 @@ import { Store } from './state/store.js';
 export interface LockAppOptions {
   /** Called with the events of each command after this node has applied it. */
   readonly onEvents?: LockListener;
-  /** Controls how `install` yields to the event loop. For simulations, which have none. */
+  /** Controls how `install` yields to the event loop. Simulations set it, because they have no event loop. */
   readonly slices?: () => Pick<TimeSlicer, 'areDue' | 'pause'>;
 }
 
@@ -50,7 +50,7 @@ export class LockApp implements RaftApp {
   readonly #onEvents: LockListener;
   readonly #slices: () => Pick<TimeSlicer, 'areDue' | 'pause'>;
   #store = Store.empty();
-  /** @internal Set by this node's lock service. */
+  /** @internal The callback of `prepareHandover`, set by this node's lock service. */
   onHandover: (() => Promise<void>) | undefined;
 
   constructor(options: LockAppOptions = {}) {

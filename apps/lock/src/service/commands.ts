@@ -75,7 +75,7 @@ export class Commands {
   }
 }
 
-/** The cast is safe because the state machine returns `ResultOf[T]` for a command of type `T`. */
+/** Decodes a result. The cast is safe because the state machine returns `ResultOf[T]` for a command of type `T`. */
 function resultOf<T extends Command['type']>(bytes: Uint8Array): ResultOf[T] {
   // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-assertion -- the compiler needs it: the union is too complex for it.
   return decodeResult(bytes) as ResultOf[T];

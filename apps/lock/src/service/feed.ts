@@ -18,7 +18,7 @@ export class LockFeed {
     return this.#index;
   }
 
-  /** Returns a function that unsubscribes. A watcher must not throw. */
+  /** Subscribes a watcher, which must not throw. Returns a function that unsubscribes. */
   watch(watcher: LockListener): () => void {
     this.#watchers.add(watcher);
     return () => {

@@ -42,7 +42,7 @@ export interface LockServiceDeps {
 export interface LockServiceStatus {
   /** Whether this node is the leader and expires sessions. */
   readonly keepsSessions: boolean;
-  /** This and the next three are counts in this node's replica. */
+  /** `sessions`, `objects`, `holds` and `waiters` are counts in this node's replica. */
   readonly sessions: number;
   readonly objects: number;
   readonly holds: number;

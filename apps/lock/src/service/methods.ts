@@ -106,7 +106,7 @@ export class LockMethods {
   }
 }
 
-/** A repeated release succeeds. */
+/** Converts the result of a release to its response, or throws its rejection. A repeated release succeeds. */
 export function toReleaseResponse(result: ReleaseResult): proto.ReleaseResponse.$Properties {
   switch (result.type) {
     case 'released':

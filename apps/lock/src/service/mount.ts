@@ -16,7 +16,7 @@ import type { Watches } from './watching/watches.js';
 
 /** @throws {InvalidArgumentError} if the bytes are too long or not a valid message of this type. */
 function decodeRequest<Q>(type: MessageType<never, Q>, bytes: Uint8Array): Q {
-  // Check before decoding: a list of small items takes twenty times its encoded size in memory.
+  // Check the length before decoding: a list of small items takes twenty times its encoded size in memory.
   if (bytes.length > MAX_REQUEST_BYTES) throw new InvalidArgumentError(requestTooLong(bytes.length));
   try {
     return decodeMessage('the request', type, bytes);

@@ -21,7 +21,7 @@ export class SeparateHandler {
     this.#changes = changes;
   }
 
-  /** All commands are proposed in one turn, so they enter the log in their order. */
+  /** Runs a batch of operations. All commands are proposed in one turn, so they enter the log in their order. */
   async submit(request: proto.SubmitRequest, context: MethodContext): Promise<proto.SubmitResponse.$Properties> {
     const { operations, floor } = request;
     if (operations.length === 0 || operations.length > MAX_OPERATIONS)
@@ -36,7 +36,7 @@ export class SeparateHandler {
     return { results };
   }
 
-  /** The refusal of one operation affects no other. */
+  /** Runs one operation. A refusal is returned as its result, so that it affects no other operation. */
   async #run(
     command: AcquireSeparately | Release | InvalidArgumentError,
     known: AcquireResult | undefined,
@@ -76,7 +76,7 @@ export class SeparateHandler {
   }
 }
 
-/** Returns the error of a malformed `want`, which must not fail the batch. */
+/** Converts an operation to its command. For a malformed `want` it returns the error, which must not fail the batch. */
 function commandOf(
   session: SessionId,
   floor: number,

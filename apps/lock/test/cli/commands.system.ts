@@ -194,6 +194,7 @@ describe('the command line', function () {
         ['x', '--ttl', '1', '--', 'true'],
         ['x', '--try', '--wait', '1', '--', 'true'],
         ['--permits', '2', '--weight', '3', 'x', '--', 'true'],
+        ['--weight', '2', 'x', '--', 'true'],
       ];
       const ends = await Promise.all(wrong.map((args) => run('run', ...args)));
       for (const [i, { code, err }] of ends.entries()) {
@@ -312,7 +313,7 @@ describe('the command line', function () {
         isOwn: false,
         sessions: 1,
       });
-      const wrong = [['many=1'], ['--reset', 'sessions=1']];
+      const wrong = [['constructor=1'], ['many=1'], ['--reset', 'sessions=1']];
       const ends = await Promise.all(wrong.map((args) => run('quota', ...args)));
       expect(ends.map(({ code }) => code)).to.deep.equal(wrong.map(() => 2));
     });

@@ -52,6 +52,20 @@ describe('the calls of one client', () => {
     expect(held.isHeld).to.equal(true);
   });
 
+  it('proclaim the bytes that they had at the call', async () => {
+    await using cluster = await ClientCluster.at(11);
+    const client = cluster.client();
+    const chief = await cluster.done(client.campaign('chief'));
+    const buffer = Uint8Array.of(4);
+    const proclaimed = chief.proclaim(buffer);
+    buffer.fill(6);
+    await cluster.done(proclaimed);
+    const observed = client.observe('chief')[Symbol.asyncIterator]();
+    const { value: leader } = (await cluster.done(observed.next())) as { value: { value: Uint8Array } };
+    await cluster.done(Promise.resolve(observed.return?.()));
+    expect([...leader.value]).to.deep.equal([4]);
+  });
+
   it('can hold 10,000 locks, while 10,000 wait and a standby campaigns', async () => {
     await using cluster = await ClientCluster.at(11);
     const client = cluster.client();

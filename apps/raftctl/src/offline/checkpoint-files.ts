@@ -6,7 +6,7 @@ import { isCheckpoint, readResourceHeader, type ResourceHeader } from '@lolraft/
 /** The folder of a data directory in which apps keep their own files. */
 export const STATE_FOLDER = 'state';
 
-/** Undefined if the record is not a checkpoint, or the snapshot store is unknown. */
+/** Reads the header of a checkpoint. Undefined if the record is not a checkpoint, or the snapshot store is unknown. */
 export async function readCheckpointHeader(
   record: SnapshotRecord,
   snapshots: SnapshotStore | undefined,

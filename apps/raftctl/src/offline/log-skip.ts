@@ -128,7 +128,7 @@ function checkRecord(incidents: Incidents, group: GroupId, index: number, { chec
     );
 }
 
-/** The message omits the entry's own checksum, so that it is not copied into the next call. */
+/** The error for a wrong checksum. It omits the entry's own checksum, so that nobody copies that into the next call. */
 function otherChecksumError(group: GroupId, index: number): InvalidArgumentError {
   return new InvalidArgumentError(
     `entry ${index} of group ${group} has another checksum: take the group, index and checksum from one line of a ` +
@@ -142,7 +142,7 @@ async function storedNameOf(format: DirectoryFormat, directory: string, id: Grou
   return inspector.groups.find(({ group }) => shownGroup(group).group === id)?.group ?? id;
 }
 
-/** Without the entry, later changes would be stale, or would meet another state than that of their leader. */
+/** Refuses to skip an entry that changes follow: they would be stale, or meet another state than their leader's. */
 async function refuseIfChangesFollow(
   format: DirectoryFormat,
   directory: string,

@@ -59,7 +59,7 @@ async function findObstacle(call: OnlineCall, node: string): Promise<Obstacle | 
   return reason === undefined ? undefined : { reason, isPermanent: false };
 }
 
-/** The only endpoint may be restarting. */
+/** Treats an unreachable cluster as a temporary obstacle, since the only endpoint may be restarting. */
 function unreachable(error: unknown): Obstacle {
   if (
     !(error instanceof RaftError) ||

@@ -51,7 +51,7 @@ async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFl
           const prepared = resultOfLeader?.(status.group);
           const result =
             erases && prepared?.isFailure !== true ? await eraseAt(call, client, address, 'replica') : prepared;
-          // Unlike an erasure, this needs no leader.
+          // Unlike an erasure, a compaction of the log needs no leader.
           if (!erases || result?.isFailure === true)
             await client.compactLog(address, { timeout: call.namedTimeout ?? SNAPSHOT_TIMEOUT_MS });
           results.push(result, prepared);
@@ -61,7 +61,7 @@ async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFl
       if (!(error instanceof RaftError)) throw error;
       return { id, erased: false, error: error.message };
     }
-    // Last, because the groups of a host share the files of its log.
+    // The host is erased last, because the groups of a host share the files of its log.
     if (erases) results.push(await eraseAt(call, call.client, host, 'host'));
     const remains = results.find((each) => each?.isFailure) ?? results.find((each) => each !== undefined);
     return { id, erased: erases && remains === undefined, remains };
@@ -75,14 +75,17 @@ async function compact(call: OnlineCall, { erase: erases, acceptGap }: CompactFl
       ...nodes.map(describe),
       ...(notErased.length === 0
         ? []
-        : [`deleted data may remain on ${notErased.join(', ')}: remove the cause, and repeat the command`]),
+        : [
+            `deleted data may remain on ${notErased.join(', ')}: remove the cause, and repeat the command. ` +
+              'If you only want to drop the log, pass --no-erase',
+          ]),
       ...(archiveProblem === undefined
         ? []
         : [`restart no node until "raftctl status" shows a current backup, or it may get a gap: ${archiveProblem}`]),
     ],
     () => ({ nodes, archiveProblem }),
   );
-  const hasFailed = !isComplete || archiveProblem !== undefined || nodes.some(({ remains }) => remains?.isFailure);
+  const hasFailed = !isComplete || archiveProblem !== undefined || notErased.length > 0;
   return hasFailed ? EXIT.failed : EXIT.ok;
 }
 

@@ -3,7 +3,7 @@ import { type GroupRow, groupStatesText } from '@lolraft/raft-client/internal';
 
 const MAX_ROWS = 20;
 
-/** @param groups The least healthy ones come first. */
+/** Formats the first groups as a table, with a summary of all. @param groups The least healthy ones come first. */
 export function groupLines(groups: readonly GroupRow[]): string[] {
   const rows = groups
     .slice(0, MAX_ROWS)

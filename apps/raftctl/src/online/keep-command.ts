@@ -18,7 +18,7 @@ async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): P
       `${id} has no state to keep: ${failure ?? 'its snapshot cannot be read'}`,
       'not_applied',
     );
-  // Another decision would replace the states that the last one has saved.
+  // Without a difference, nothing is decided: a new decision would replace the states that the last one has saved.
   if (statuses.every((status) => status.divergence === undefined)) {
     call.show(
       () => `none of ${statuses.map((each) => each.id).join(', ')} reports a difference, so nothing was changed`,
@@ -40,7 +40,8 @@ async function keep(call: OnlineCall<{ readonly yes?: true }>, named: string): P
   await call.client.keepState(id);
   call.terminal.note(`raftctl: the other nodes save their state, and fetch that of ${id}`);
   const absent = await awaitCopies(call, id, commitIndex, performance.now() + timeout);
-  // New members then get the snapshot, and do not compute the old results anew. An absent one needs the log's decision.
+  // After a compaction, new members get the snapshot, and do not compute the old results anew. But an absent member
+  // needs the decision in the log.
   if (absent.length === 0) await call.client.compactLog(address, { timeout });
   call.show(
     () => [

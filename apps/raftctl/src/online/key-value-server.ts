@@ -7,7 +7,7 @@ const KVS_METHOD = ['lol.kvs.v1.Lessor', 'TimeToLive'] as const;
 
 type Client = Pick<RaftClient, 'call' | 'addresses'>;
 
-/** For a service with shards. */
+/** Whether a service with shards is the key-value server. */
 export async function isKeyValueServer(client: Client): Promise<boolean> {
   // One host decides. A call to any node would wait for a dead one, if all others lack the method.
   const node = await firstHost(client);

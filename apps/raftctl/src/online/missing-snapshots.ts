@@ -3,7 +3,7 @@ import type { OnlineCall } from '../command.js';
 import { isGroupElsewhere } from './find-groups.js';
 import type { Status } from './service-status.js';
 
-/** Milliseconds. The node responds within 10 seconds, even if its snapshot store hangs. */
+/** The timeout of a check, in milliseconds. The node responds within 10 seconds, even if its snapshot store hangs. */
 const CHECK_TIMEOUT = 15_000;
 /** The request covers all groups of the node, but must name one that it runs. This many are tried. */
 const MAX_GROUPS = 3;
@@ -22,7 +22,7 @@ function endpointsOf({ nodes, shards }: Status, id: string): string[] {
 
 /**
  * Has a node check its snapshots, and replace missing ones.
- * @param groups Those of which it is a member.
+ * @param groups The groups of which the node is a member.
  * @returns its report, if one is still missing. A node that is down has no state to lose.
  */
 export async function missingSnapshots(

@@ -4,7 +4,7 @@ import type { OnlineCall } from '../command.js';
 import { findAllGroups } from './find-groups.js';
 import { hasShards } from './shards/has-shards.js';
 
-/** For a command that shows or sets something of one group, with or without shards. */
+/** Notes that a command shows or sets something of only one group, with or without shards. */
 export async function noteOneGroup(call: OnlineCall): Promise<void> {
   const { connection, namedGroup, json, terminal } = call;
   if (namedGroup !== undefined) return;

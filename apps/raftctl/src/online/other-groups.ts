@@ -15,7 +15,7 @@ import { findGroups, respondingEndpoints } from './find-groups.js';
 import type { Status } from './service-status.js';
 
 export type StatusOfGroups = Status & {
-  /** Set if the nodes have several groups without shards, and none is named. */
+  /** A row for each group. Set if the nodes have several groups without shards, and none is named. */
   readonly groups?: readonly GroupRow[];
   /** With `groups`: the nodes that store a group, but do not run it. */
   readonly stopped?: ReadonlyMap<string, readonly string[]>;

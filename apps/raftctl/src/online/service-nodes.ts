@@ -17,7 +17,7 @@ export interface ServiceNode {
 
 export interface ServiceNodes {
   readonly nodes: readonly ServiceNode[];
-  /** Undefined without shards, or if the command is about one group. */
+  /** The shard map. Undefined without shards, or if the command is about one group. */
   readonly map: ShardMap | undefined;
 }
 

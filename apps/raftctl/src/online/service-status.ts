@@ -3,7 +3,7 @@ import { shardsStatus } from '@lolraft/sharding/internal';
 import type { OnlineCall } from '../command.js';
 
 type Shards = NonNullable<Awaited<ReturnType<typeof shardsStatus>>>;
-/** It has no `shards` if the command is about one group. */
+/** The status of a service. It has no `shards` if the command is about one group. */
 export type Status = Awaited<ReturnType<typeof serviceStatus<Shards>>>;
 
 /** The state of the call's group and, if the service has shards and no group is named, of all hosts. */

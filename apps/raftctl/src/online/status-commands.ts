@@ -76,7 +76,7 @@ async function withoutOtherHosts(call: OnlineCall, found: StatusOfGroups): Promi
   return groupStatus({ answers: own, best });
 }
 
-/** No node knows this certificate. */
+/** Warns if the caller's own certificate expires. No node knows that certificate. */
 function ownCertificateProblems({ options: { tlsCert } }: OnlineCall): Problem[] {
   // A pipe has been read already.
   if (tlsCert === undefined || statSync(tlsCert, { throwIfNoEntry: false })?.isFile() !== true) return [];
@@ -87,7 +87,7 @@ function ownCertificateProblems({ options: { tlsCert } }: OnlineCall): Problem[]
 
 async function status(call: OnlineCall<{ readonly strict?: true }>): Promise<number> {
   const own = ownCertificateProblems(call);
-  // This comes first, because an expired certificate fails the survey.
+  // These warnings come first, because an expired certificate fails the survey.
   for (const { text } of own) call.terminal.note(`raftctl: warning: ${text}`);
   const found = await healthReport(async () => {
     const all = await withOtherGroups(call, await statusOf(call));

@@ -27,9 +27,9 @@ export function apply(connection: AppConnection, commands: readonly AppliedComma
       const id = connection.begin({
         received: (frame) => {
           if (frame.type === FrameType.responses) {
-            // Copied, because the session table keeps responses for a long time, and a view would retain its entire
-            // frame.
-            const responses = decodeResponses(frame.body).map(copyBytes);
+            // The responses are copied, because the session table keeps them for a long time, and a view would retain
+            // its entire frame.
+            const responses = decodeResponses(frame.body).map((response) => copyBytes(response));
             if (part.length + responses.length > count)
               throw new ProtocolError(`more responses than the ${count} commands of a batch`);
             part.push(...responses);

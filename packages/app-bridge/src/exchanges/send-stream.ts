@@ -19,7 +19,7 @@ export async function sendStream(
   const size = Math.min(CHUNK_BYTES, connection.limits.maxFrameBytes - HEAD_BYTES);
   for await (const bytes of source)
     for (let offset = 0; offset < bytes.length; offset += size) {
-      // A copy: the socket may still hold it when the source reuses its buffer.
+      // The chunk is copied, because the socket may still hold it when the source reuses its buffer.
       const chunk = copyBytes(bytes.subarray(offset, offset + size));
       await outflow.take(chunk.length);
       await connection.drained();

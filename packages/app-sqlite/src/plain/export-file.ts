@@ -23,18 +23,18 @@ function noDatabase(): InvalidArgumentError {
 }
 
 export interface ExportOptions {
-  /** It must be empty. */
+  /** The file to write, which must be empty. */
   readonly file: string;
   /** The module of the binding. */
   readonly sqlite: string;
-  /** Of the snapshot. An import continues above it, as a restore does. */
+  /** The log position of the snapshot. An import continues above it, as a restore does. */
   readonly position: Pick<CarriedTasks, 'index' | 'term'>;
-  /** A state in memory needs it. */
+  /** Converts a value of the app to JSON. Required for a state in memory. */
   readonly toJson?: ToJson | undefined;
 }
 
 /**
- * For raftctl up to 0.4.0.
+ * The form of `exportApp` that raftctl calls up to 0.4.0.
  * @returns the number of timers and effects, which that raftctl can import only with `--tasks-from`.
  */
 export async function exportFile(

@@ -30,7 +30,7 @@ export function exportState({ fields, tables }: Contents['state'], connection: C
   connection.exec('COMMIT');
 }
 
-/** SQLite ignores the case of a name, ends it at a NUL, and reserves a prefix. */
+/** Picks an unused table name. SQLite ignores the case of a name, ends it at a NUL, and reserves a prefix. */
 function freeName(wanted: string, taken: Set<string>): string {
   let name = wanted.replaceAll('\0', '_');
   while (taken.has(name.toLowerCase()) || /^sqlite_/i.test(name)) name = `_${name}`;

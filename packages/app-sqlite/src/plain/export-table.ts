@@ -42,7 +42,7 @@ export function writeExportTable(connection: Connection, { tasks, ...rest }: Car
   connection.exec('COMMIT');
 }
 
-/** Undefined if the file has no such table, or an empty one. @throws {InvalidArgumentError} */
+/** Reads the export table. Undefined if the file has none, or an empty one. @throws {InvalidArgumentError} */
 export function readExportTable(connection: Connection): CarriedTasks | undefined {
   if (!hasTable(connection, EXPORT_TABLE)) return undefined;
   const columns = connection.all<[string]>('SELECT name FROM pragma_table_info(?)', EXPORT_TABLE).flat();

@@ -14,7 +14,7 @@ import { ensureTemporaryFolder } from '../sql/temporary-files.js';
 import { importTasks } from './import-tasks.js';
 import { prepareImport } from './prepare-import.js';
 
-/** The WAL has the latest rows, and the journal undoes an interrupted transaction. */
+/** The files of a database. The WAL has the latest rows, and the journal undoes an interrupted transaction. */
 const SUFFIXES = ['', '-wal', '-journal'];
 
 /** See `DatabaseDeclaration.importFile`. */

@@ -2,7 +2,7 @@ import { SHADOW_SUFFIXES } from '../sql/shadow-tables.js';
 import { foldCase, tokenize, unquote } from '../sql/tokens.js';
 import { EXPORT_TABLE } from './export-table.js';
 
-/** SQLite quotes the name of a shadow table, and not that of its own tables. */
+/** Matches the name in a CREATE TABLE. SQLite quotes the name of a shadow table, and not that of its own tables. */
 const CREATED = /^create table (?:if not exists )?(?:["'](.+?)["']|(sqlite_(?:sequence|stat\d))) \(/i;
 
 /** `.schema` of the sqlite3 shell also prints the tables that only SQLite itself or an export may create. */

@@ -29,9 +29,9 @@ import type { Recording, RecordingSize } from './recording.js';
 export interface Call {
   readonly mode: 'read' | 'write' | 'schema';
   readonly environment: Environment;
-  /** Set while the leader evaluates a command. */
+  /** Records the call's writes. Set while the leader evaluates a command. */
   readonly recording: Recording | undefined;
-  /** Set for a command of a log of calls. */
+  /** Measures the call's writes. Set for a command of a log of calls. */
   readonly size?: RecordingSize | undefined;
   /** The problem of each write of Drizzle that has not run, if the call tracks them. See `unrun-writes.ts`. */
   readonly unrunWrites?: Map<unknown, string> | undefined;
@@ -70,7 +70,7 @@ export function runningCall(): Call | undefined {
 /** A call of a statement's `run`, `get` or `all` that `intercept` has kept from running. */
 export interface InterceptedStatement {
   readonly sql: string;
-  /** Runs it as `allInWorker` does. @param caller names the app's call in a refusal. */
+  /** Runs the statement as `allInWorker` does. @param caller names the app's call in a refusal. */
   readInWorker(caller: string): Promise<unknown[]>;
 }
 
@@ -92,7 +92,7 @@ export function intercept<T>(replacement: Interceptor, work: () => T): T {
 
 const NO_OPERATION = 'SELECT 1 WHERE 0';
 
-/** What the app's code gets. It enforces the rules of the running call. */
+/** The database that the app's code gets. It enforces the rules of the running call. */
 export class AppDatabase implements Database {
   /** The digest of the rows that the call has changed. A failed statement or `transaction` does not count. */
   rowDigest = 0;
@@ -110,7 +110,7 @@ export class AppDatabase implements Database {
 
   enter(call: Call): Call {
     running = { database: this, call };
-    // A time limit may have interrupted `intercept` before it could reset this.
+    // A time limit may have interrupted `intercept` before it could reset the interceptor.
     interceptor = undefined;
     this.rowDigest = 0;
     return call;
@@ -170,7 +170,7 @@ export class AppDatabase implements Database {
     return Object.assign(run, { deferred: run, immediate: run, exclusive: run });
   }
 
-  /** The cached names of columns may be wrong now. */
+  /** Drops the cached statements, whose column names may be wrong after a change of the schema. */
   schemaChanged(): void {
     this.#statements.clear();
   }
@@ -257,7 +257,7 @@ export class AppDatabase implements Database {
   ): T {
     const prepared = this.#attempt(() => cached(this.#current().#statements, text, this.#current().#compile));
     const { kind, queryOnly } = prepared;
-    // Outside of `#attempt`, because a getter of the app may throw.
+    // Values are bound outside of `#attempt`, because a getter of the app may throw.
     const values = bindForApp(prepared.parameters, parameters);
     const recording = kind === 'read' || isInWorker ? undefined : running?.call.recording;
     const cells = recording === undefined ? [] : values.map(toCell);
@@ -287,7 +287,7 @@ export class AppDatabase implements Database {
         kind === 'schema' ? () => changeSchema(connection, step) : step,
       );
     });
-    // The stack of the error then names the slow statement.
+    // The deadline is checked here, so that the stack of its error names the slow statement.
     checkDeadline();
     return result;
   }
@@ -321,13 +321,13 @@ function bindForApp(names: readonly string[], parameters: readonly unknown[]): S
   }
 }
 
-/** As arguments, these take 64 KiB of the stack. */
+/** Dummy arguments that take 64 KiB of the stack. */
 const STACK_MARGIN = Array<number>(8 * 1024).fill(0);
 
 /**
  * better-sqlite3 aborts the process if the stack is too full to create an error. An app gets there by retrying a failed
  * statement recursively.
- * @throws {RangeError} before that.
+ * @throws {RangeError} before the stack is that full.
  */
 function checkStack(): void {
   Reflect.apply(Number, undefined, STACK_MARGIN);
@@ -350,7 +350,7 @@ function allRows<T>(prepared: Prepared, values: readonly SqlValue[], shape: (row
     }
     return rows;
   } finally {
-    // `for of` omits this if `next` throws. node:sqlite would then give that error to the statement's next use.
+    // `for of` omits `return` if `next` throws. node:sqlite would then give that error to the statement's next use.
     source.return?.();
   }
 }

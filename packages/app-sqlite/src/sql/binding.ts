@@ -1,7 +1,7 @@
 import type { SqlValue } from '../database.js';
 import { nodeRequire } from '../installed.js';
 
-/** Rows are arrays. An integer is a `bigint`, and a real is a `number`. */
+/** A statement of either binding. Rows are arrays. An integer is a `bigint`, and a real is a `number`. */
 export interface NativeStatement {
   run(...values: SqlValue[]): { readonly changes: number | bigint; readonly lastInsertRowid: bigint };
   get(...values: SqlValue[]): SqlValue[] | undefined;
@@ -40,7 +40,7 @@ type NativeClass = new (file: string, options: object) => NativeDatabase;
 
 /** Milliseconds for which a statement waits for a lock. */
 export const BUSY_TIMEOUT = 5_000;
-/** For each connection that writes the rows of a replica. */
+/** The pragmas for each connection that writes the rows of a replica. */
 export const WRITER_SETTINGS = 'PRAGMA wal_autocheckpoint = 0; PRAGMA cache_size = -16000; PRAGMA cell_size_check = ON';
 const MAX_STATEMENTS = 500;
 /** Characters of all cached statements. A compiled statement takes about 50 bytes for each. */

@@ -87,7 +87,7 @@ export class Functions {
     const connection = this.#connection;
     const names = calledNames(sql).filter((name) => this.#builtIn.has(name));
     if (names.length === 0) return connection.prepare(sql);
-    // This has the errors and the column names of the app's text.
+    // The unguarded statement has the errors and the column names of the app's text.
     const original = this.#prepareOriginal(sql, names);
     const guarded = guardTimeCalls(sql, names);
     let statement: NativeStatement;
@@ -114,7 +114,7 @@ export class Functions {
       return this.#connection.prepare(sql);
     } catch (error) {
       if (!names.includes('timediff')) throw error;
-      // Another node may have replaced this function, and then counts its arguments only when it is called.
+      // Another node may have replaced `timediff`, and then counts its arguments only when it is called.
       this.#replace(['timediff']);
       return this.#connection.prepare(sql);
     }

@@ -49,7 +49,7 @@ function write(database: Database, { sql, rows: expected }: SqlWrite): SqlCount 
   throw new AppError(ROW_COUNT_DIFFERS, message, { data: count });
 }
 
-/** The error of a constraint names neither its statement nor, for a foreign key, its table. */
+/** Runs a statement and adds its number to errors: a constraint names no statement, and a foreign key no table. */
 function changesOf(database: Database, statement: string, position: number): number {
   try {
     return database.prepare(statement).run().changes;

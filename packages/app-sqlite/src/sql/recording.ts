@@ -19,7 +19,7 @@ export class Recording {
     this.#functions = functions;
   }
 
-  /** @throws {AppError} if other nodes could not repeat them. */
+  /** @throws {AppError} if other nodes could not repeat the steps. */
   get steps(): readonly Step[] {
     if (this.#unfinished > 0)
       throw bugError('COMMAND_FAILED', 'the call stack has overflowed within a statement: end the recursion');
@@ -42,7 +42,7 @@ export class Recording {
     }
   }
 
-  /** Also records what lol itself runs on the connection during `work`. */
+  /** Records the statements that lol itself runs on the connection during `work`. */
   include(connection: Connection, work: () => void): void {
     connection.onRun = (text, values) => {
       for (const sql of splitStatements(text)) this.#add(sql, values.map(toCell));

@@ -11,13 +11,13 @@ import type { AppStatement, Functions } from './functions.js';
  */
 export type Step = [sql: string | number, values: readonly Cell[], draws: number, errorCode?: string];
 
-/** The digest also covers the rows that the command has undone. */
+/** The recorded writes of a command. The digest also covers the rows that the command has undone. */
 export type RecordedCommand = readonly [digest: number, steps: readonly Step[]];
 
 export interface RecordedMigrations {
   readonly now: number;
   readonly seed: string;
-  /** They include lol's corrections of the app's SQL. */
+  /** The statements, including lol's corrections of the app's SQL. */
   readonly steps: readonly Step[];
 }
 
@@ -34,7 +34,7 @@ export class Replay {
     cached(this.#statements, sqlOf(step, steps), this.#compile)(...step[1].map(fromCell));
   }
 
-  /** A binding's `run` may stop at the first row. */
+  /** Prepares a step. One with rows uses `all`, because a binding's `run` may stop at the first row. */
   readonly #compile = (sql: string): AppStatement['run' | 'all'] => {
     const statement = this.#functions.prepare(sql);
     const hasRows = statement.reader !== false && statement.columns().length > 0;
@@ -46,7 +46,7 @@ function sqlOf([sql]: Step, steps: readonly Step[]): string {
   return (typeof sql === 'number' ? steps[sql]?.[0] : sql) as string;
 }
 
-/** The connection must be in a transaction without foreign keys. */
+/** Repeats recorded migrations. The connection must be in a transaction without foreign keys. */
 export function replayMigrations(
   connection: Connection,
   functions: Functions,

@@ -71,7 +71,7 @@ function isTooLarge({ columns }: TableInfo, prefix = ''): string {
   return `${sumOf(columns.map((column) => `ifnull(octet_length(${prefix}${column}), 0)`))} > ${MAX_ROW_BYTES}`;
 }
 
-/** In halves, because SQLite limits the depth of an expression. */
+/** The SQL for a sum, nested in halves because SQLite limits the depth of an expression. */
 function sumOf(terms: readonly string[]): string {
   const half = terms.length >> 1;
   return half === 0 ? terms.join() : `(${sumOf(terms.slice(0, half))} + ${sumOf(terms.slice(half))})`;

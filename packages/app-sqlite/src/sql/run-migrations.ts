@@ -51,7 +51,7 @@ export function runDeclared(
     );
 }
 
-/** Begins the message of an error in this statement. */
+/** The prefix that locates this statement in an error message. */
 export function locationOf(form: SchemaForm, migration: string, sql: string): string {
   const head = tokenize(sql).slice(0, 9).map(nameOf).join('\n');
   const object = /^(?:create|alter)\n(?:\w+\n)??(table|index|view|trigger)\n(?:if\nnot\nexists\n)?([^\n]+)/.exec(head);
@@ -106,8 +106,8 @@ function columnsOf(connection: Connection, table: string): string[] {
 }
 
 /**
- * drizzle-kit 0.31 also copies new and generated columns, which fails. Undefined for another statement.
- * @throws {AppError} if it also removes a column. That may be a rename, whose values must not be lost.
+ * A rebuild's copy without new and generated columns, on which drizzle-kit 0.31 fails. Undefined for other statements.
+ * @throws {AppError} if the rebuild also removes a column. That may be a rename, whose values must not be lost.
  */
 function correctedCopy(connection: Connection, names: readonly string[]): string | undefined {
   const table = names.at(-1) ?? '';
@@ -128,7 +128,7 @@ function correctedCopy(connection: Connection, names: readonly string[]): string
   return `INSERT INTO ${quoteName(NEW + table)} (${columns}) SELECT ${columns} FROM ${quoteName(table)}`;
 }
 
-/** Otherwise AUTOINCREMENT would use the ids of the last deleted rows again. */
+/** Keeps the sequence of a rebuilt table, or AUTOINCREMENT would use the ids of the last deleted rows again. */
 function keepSequence(connection: Connection, table: string): void {
   if (!hasTable(connection, 'sqlite_sequence')) return;
   const highest = 'SELECT max(seq) FROM sqlite_sequence WHERE lower(name) IN (?, ?)';
@@ -140,7 +140,7 @@ function keepSequence(connection: Connection, table: string): void {
   );
 }
 
-/** Otherwise SQLite refuses the rename if a view or trigger uses the dropped table. */
+/** Runs with `legacy_alter_table`. Without it, SQLite refuses a rename if a view or trigger uses the dropped table. */
 function withLegacyRename(connection: Connection, run: () => void): void {
   connection.exec('PRAGMA legacy_alter_table = ON');
   try {

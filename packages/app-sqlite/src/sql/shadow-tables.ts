@@ -17,7 +17,7 @@ export function shadowTablesOf(connection: Connection): string[] {
   return connection.all<[string]>("SELECT name FROM pragma_table_list WHERE type = 'shadow'").flat();
 }
 
-/** SQLite refuses this in its defensive mode too, but logged calls must keep this error. @throws {AppError} */
+/** SQLite's defensive mode refuses shadow writes too, but logged calls must keep this error. @throws {AppError} */
 export function refuseShadowWrites(connection: Connection, tokens: readonly Token[]): void {
   for (const table of writtenTables(tokens))
     if (SHADOW_SUFFIX.test(table) && shadowTablesOf(connection).map(foldCase).includes(table))

@@ -4,7 +4,7 @@ import { isDiskError, isOpenError } from './errors.js';
 /** A temporary table that exceeds its cache, so that SQLite creates a file for it. */
 const PROBE = 'PRAGMA temp.cache_size = 1; CREATE TEMP TABLE probe AS SELECT zeroblob(65536)';
 
-/** By binding: the folder that it has got. */
+/** By binding: the folder that was set for its temporary files. */
 const folders = new Map<string, string>();
 
 /**

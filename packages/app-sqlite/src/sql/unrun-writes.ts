@@ -24,7 +24,7 @@ const wrappedPrototypes = new WeakSet<object>();
 /** The databases in an app's state, and each step from one of the app's databases to a write. */
 const tracked = new WeakSet<object>();
 
-/** Call it outside of the app's calls, because it may load Drizzle. */
+/** Tracks the installed copy of Drizzle. Call it outside of the app's calls, because it may load Drizzle. */
 export function trackInstalledDrizzle(): void {
   const prototype = installedPrototype();
   if (prototype !== undefined) trackDatabases(prototype);
@@ -47,7 +47,7 @@ export function checkWritesHaveRun({ unrunWrites }: Call): void {
 function trackDatabases(prototype: object): void {
   once(prototype, () => {
     trackBuilders(prototype);
-    // This result has no class.
+    // The result of `with` has no class.
     afterCall(prototype, 'with', trackBuilders);
   });
 }
@@ -86,7 +86,7 @@ function trackPrepared(prepared: Prepared, kind: string): void {
   });
 }
 
-/** All other parameters are plain values by now. */
+/** Whether a parameter of a prepared write is a placeholder. All others are plain values by then. */
 function isPlaceholder(parameter: unknown): boolean {
   return typeof parameter === 'object' && parameter !== null && 'getSQL' in parameter;
 }
@@ -95,7 +95,7 @@ function expectUse(write: object, problem: string): void {
   runningCall()?.unrunWrites?.set(write, problem);
 }
 
-/** A use that throws counts too, because the app gets its error. */
+/** Makes these methods count as a use of their write. A use that throws counts too, because the app gets its error. */
 function usedBy(prototype: object, names: readonly string[]): void {
   for (const name of names)
     wrapMethod(prototype, name, (method, write, parameters) => {

@@ -8,7 +8,7 @@ function invalid(message: string): AppError {
   return bugError('INVALID_VALUE', message);
 }
 
-/** Bindings differ in the type that they give to a whole number, and in the values that they refuse. */
+/** Normalizes a parameter. Bindings differ in the type that they give to an integer, and in what they refuse. */
 function toSql(value: unknown, name: string | number): SqlValue {
   // SQLite's functions of text, and some bindings, end a text at its first NUL.
   if (typeof value === 'string' && value.includes('\0'))
@@ -49,7 +49,7 @@ export function fromSql(value: SqlValue): SqlValue {
     : value;
 }
 
-/** An object, or without `columns` an array. */
+/** Converts a row to an object, or without `columns` an array. */
 export function toRow(values: readonly SqlValue[], columns: readonly string[] | undefined): unknown {
   if (columns === undefined) return values.map(fromSql);
   return Object.fromEntries(columns.map((name, position) => [name, fromSql(values[position] ?? null)]));

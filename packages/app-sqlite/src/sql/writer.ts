@@ -45,12 +45,12 @@ export class SavepointNeeded extends Error {
 }
 
 interface Difference {
-  /** Never 0. */
+  /** A hash of the difference from the leader's run. It is never 0. */
   readonly hash: number;
   readonly reason: string;
 }
 
-/** What a file needs that other connections use too. */
+/** What a writer needs from a file that other connections use too. */
 interface SharedFile {
   readonly reads: { readonly add: WorkerRead };
   /** Begins a transaction with the write lock. */
@@ -60,7 +60,7 @@ interface SharedFile {
 /** Runs the app's functions on the connection that writes. Commands share a transaction. */
 export class Writer {
   readonly connection: Connection;
-  /** Such keys are checked only by COMMIT, so each command needs a transaction of its own. */
+  /** Only COMMIT checks deferred foreign keys, so with them each command needs a transaction of its own. */
   hasDeferredKeys = false;
   readonly #module: string;
   readonly #file: SharedFile | undefined;
@@ -115,14 +115,14 @@ export class Writer {
     if (this.#isMigrating) this.reloadSchema();
   }
 
-  /** Call before any connection changes the schema. The triggers of this one name tables and columns. */
+  /** Drops the temporary triggers, which name tables and columns. Call before any connection changes the schema. */
   releaseSchema(): void {
     const { connection } = this;
     for (const [name] of connection.all<[string]>("SELECT name FROM sqlite_temp_schema WHERE type = 'trigger'"))
       connection.exec(`DROP TRIGGER temp.${name}`);
   }
 
-  /** Follows `releaseSchema`. */
+  /** Reads the schema again, and restores the triggers that `releaseSchema` has dropped. */
   reloadSchema(): void {
     // Virtual tables have cached their options.
     this.connection.exec('PRAGMA writable_schema = RESET');
@@ -221,7 +221,7 @@ export class Writer {
   }
 
   /**
-   * Begins a transaction, and leaves it open.
+   * Runs the steps of an upgrade in a transaction, and leaves it open.
    * @param isNew whether the database is empty, and first gets the schema of the first step.
    * @param isTrial whether no entry stores this upgrade yet, so that new rules may refuse it.
    */
@@ -275,7 +275,7 @@ export class Writer {
     for (const check of checksOf(this.#module, this.connection, filter)) for (const problem of check) throw problem;
   }
 
-  /** Foreign keys are off in the transaction, or the rebuild of a table would cascade. */
+  /** Runs `work` as a migration. Foreign keys are off in its transaction, or the rebuild of a table would cascade. */
   #migrate(environment: Environment, recording: Recording | undefined, work: (call: Call) => void): void {
     this.#isMigrating = true;
     this.releaseSchema();

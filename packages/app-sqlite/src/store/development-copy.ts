@@ -63,7 +63,7 @@ export function openCopy({ file, folder, sqlite }: CopyOptions): StoredCopy {
   }
 }
 
-/** Undefined if the data has no names of migrations, or if some that have run are edited or gone. */
+/** The migrations yet to run. Undefined if the data has no migration names, or some that ran are edited or gone. */
 function pendingMigrations(app: DeclaredApp, { migrations }: Meta): readonly SqlStep[] | undefined {
   const declaration = declarationOf(app);
   const applied = migrations && withOwnNames(migrations, declaration.migrations);
@@ -73,7 +73,7 @@ function pendingMigrations(app: DeclaredApp, { migrations }: Meta): readonly Sql
   return declaration.steps.filter((step) => applied.every(({ name }) => name !== step.name));
 }
 
-/** New statements may rename or compute data. Undefined if statements that have run are edited or gone. */
+/** The new statements, which may rename or compute data. Undefined if statements that have run are edited or gone. */
 function appendedSteps(app: DeclaredApp, { manifest }: Meta): readonly SqlStep[] | undefined {
   return declarationOf(app).statementsAfter(manifest?.fields[0]?.slice(SCHEMA_FIELD.length) ?? '');
 }

@@ -15,7 +15,7 @@ import { OPEN_RETRY_INTERVAL } from './open-file.js';
 import type { SlowCalls } from './slow-calls.js';
 import type { Store } from './store.js';
 
-/** This covers the stale entries of one batch, and their retries. */
+/** Entries evaluated one by one after a failed commit: enough for the stale entries of one batch, and their retries. */
 const ALONE_ENTRIES = 1_000;
 /** Each `resume` repeats all commands in flight. Beyond this number, or these milliseconds, a wait is faster. */
 const MAX_REPEATED = 32;
@@ -26,7 +26,7 @@ interface Run {
   readonly recorded: object;
   readonly name: string;
   readonly environment: Environment;
-  /** Milliseconds. It is 0 for a database in memory, whose test has a virtual clock. */
+  /** The command's run time in milliseconds. It is 0 for a database in memory, whose test has a virtual clock. */
   readonly time: number;
 }
 
@@ -40,9 +40,9 @@ interface EvaluationDeps {
 export class Evaluation implements DatabaseEvaluation {
   readonly #deps: EvaluationDeps;
   readonly #descriptorWait: DescriptorWait = {};
-  /** Those of the last evaluation, in order. */
+  /** The runs of the last evaluation, in order. */
   #runs: Run[] = [];
-  /** Set while the transaction is open. */
+  /** The writer of the evaluation's transaction, while that is open. */
   #writer: Writer | undefined;
   #isWaiting = false;
   /** The index up to which commands get savepoints. */
@@ -63,7 +63,7 @@ export class Evaluation implements DatabaseEvaluation {
     this.#aloneUntil = index + ALONE_ENTRIES;
   }
 
-  /** After false, the group is woken when another attempt may succeed. */
+  /** Opens the transaction, and returns whether that worked. If not, the group is woken once a retry may succeed. */
   tryOpen(): boolean {
     const { store, lockWait } = this.#deps;
     if (this.#isWaiting) return false;
@@ -130,7 +130,7 @@ export class Evaluation implements DatabaseEvaluation {
     return this.isOpen;
   }
 
-  /** The earlier commands are recorded already. The later ones wait until those are applied. */
+  /** Ends the evaluation after an error. Earlier commands are recorded, and later ones wait until those are applied. */
   #endEarly(error: unknown, index: number): void {
     this.end();
     if (error instanceof SavepointNeeded) this.#savepointsUntil = index + SAVEPOINT_ENTRIES;

@@ -15,7 +15,7 @@ import { type CheckpointFiles, CorruptionError } from '@lolraft/raft-core';
 import { syncDirectory } from '@lolraft/storage-kit';
 import { rename, renameSync } from '@lolraft/storage-kit/internal';
 
-/** Beside the database: damage was found in it, which the next start would not notice. */
+/** The suffix of a file beside the database that marks damage, which the next start would not notice. */
 const DAMAGED = '-damaged';
 const SUFFIXES = ['', '-wal', '-shm', '-journal', DAMAGED];
 /** A field in the header of a database. */
@@ -34,7 +34,7 @@ export class Folder {
     this.#draft = path.join(this.#path, 'draft.db');
   }
 
-  /** The database must be closed. @throws {CorruptionError} */
+  /** Checks that the closed database exists and shows no sign of damage. @throws {CorruptionError} */
   check(): void {
     if (!existsSync(this.database)) throw new CorruptionError('it is missing');
     if (existsSync(this.database + DAMAGED))
@@ -78,7 +78,7 @@ export class Folder {
     await syncDirectory(this.#path);
   }
 
-  /** The draft must be closed and synced, and there must be no database. */
+  /** Makes the draft the database. The draft must be closed and synced, and there must be no database. */
   adoptDraft(): void {
     renameSync(this.#draft, this.database);
   }

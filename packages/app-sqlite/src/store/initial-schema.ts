@@ -4,7 +4,7 @@ import { asAppError } from '../sql/errors.js';
 import { newTrial, tryMigrations, withEmptyDatabase } from '../sql/try-migrations.js';
 import { declarationOf } from '../sql/schema.js';
 
-/** Milliseconds. */
+/** Milliseconds within which the trial of a schema counts as quick. */
 const QUICK = 50;
 
 /**

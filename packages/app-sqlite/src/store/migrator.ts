@@ -42,7 +42,7 @@ export class Migrator {
   readonly #deps: MigratorDeps;
   /** Set while the machine applies an entry whose statements a thread has run. */
   #isReplayed = false;
-  /** See `prepare`. The next work on the file takes it. */
+  /** The thread that `prepare` has started. The next work on the file takes it. */
   #prepared: WritingThread | undefined;
 
   constructor(deps: MigratorDeps) {
@@ -95,7 +95,7 @@ export class Migrator {
       return;
     }
     const { writer } = store;
-    // These statements were written for the old schema.
+    // The pending reads were written for the old schema.
     if (!isTrial) store.file?.reads.abortAll('the version of the app has just changed');
     try {
       run(writer);
@@ -246,7 +246,7 @@ function parse(text: string): RecordedMigrations {
   return JSON.parse(text) as RecordedMigrations;
 }
 
-/** A foreign lock, or no free descriptor for the thread, its modules or a file of SQLite. */
+/** Whether the cause is a foreign lock, or no free descriptor for the thread, its modules or a file of SQLite. */
 function isTemporary(error: unknown): boolean {
   return isBusy(error) || (isOpenError(error) && !(error instanceof RaftError));
 }

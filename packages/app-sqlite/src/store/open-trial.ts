@@ -13,7 +13,7 @@ import { onAbort, invariant } from '@lolraft/raft-core/internal';
 import type { RecordWriter } from './records.js';
 import type { BoundStatement, Thread } from './thread.js';
 
-/** Milliseconds without a fragment. The trial's WAL may have taken the disk space that the next entry needs. */
+/** Milliseconds that a trial waits for a fragment. Its WAL may have taken the disk space that the next entry needs. */
 export const MAX_IDLE = 30_000;
 
 /** Ends the transaction of the thread, and commits the deferred records. */
@@ -55,7 +55,7 @@ export class OpenTrial {
     return this.#waiting?.recorded === recorded;
   }
 
-  /** Call it when the trial has succeeded. Resolves when `rollBack`, or the argument of `commit`, has ended it. */
+  /** Keeps a successful trial open. Resolves when `rollBack`, or the argument of `commit`, has ended it. */
   async keep(recorded: string, thread: Thread, signal: AbortSignal, rollBack: Commit): Promise<void> {
     const timer = setTimeout(() => this.discard(), MAX_IDLE).unref();
     const decided = new Promise<Commit | undefined>((end) => (this.#waiting = { recorded, timer, end }));
@@ -79,7 +79,7 @@ export class OpenTrial {
     this.#waiting = undefined;
   }
 
-  /** A trial that still runs is rolled back when it ends. After `commit`, this has no effect. */
+  /** Rolls the trial back, once it has ended if it still runs. After `commit`, this has no effect. */
   discard(): void {
     this.#isDiscarded = true;
     this.#waiting?.end();

@@ -63,7 +63,7 @@ export class ProcessReads {
     this.#data = JSON.stringify({ module, file, access: 'read' } satisfies ThreadData);
   }
 
-  /** For work that needs the database without readers. Its error is final, so that no retry blocks that work again. */
+  /** Cancels all reads for work that needs no readers. The error is final, so that no retry blocks that work again. */
   async cancelAll(): Promise<void> {
     const message = 'the node has cancelled the read to empty its WAL or to close its database: repeat it later';
     await Promise.all([...this.#running].map((cancel) => cancel(new AppError('SQL_REFUSED', message))));

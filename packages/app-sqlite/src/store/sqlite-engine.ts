@@ -55,9 +55,9 @@ const CHECKPOINT_BYTES = 4 * 1024 * 1024;
 
 interface Batch extends DescriptorWait {
   readonly commands: readonly AppliedCommand[];
-  /** Those of the committed commands. */
+  /** The responses of the committed commands. */
   readonly responses: Uint8Array[];
-  /** Set after a lost transaction: each remaining command gets its own. */
+  /** Set after a lost transaction: each remaining command gets a transaction of its own. */
   isOneByOne: boolean;
 }
 
@@ -205,7 +205,7 @@ export class SqliteEngine implements Engine {
     return responses;
   }
 
-  /** The machine is ahead of the file while the thread commits. Nothing reads them then. */
+  /** Applies a migration in a thread. While that commits, the machine is ahead of the file, and neither is read. */
   async #migrate(batch: Batch, recorded: string): Promise<Uint8Array[]> {
     const command = batch.commands[batch.responses.length] as AppliedCommand;
     const responses: Uint8Array[] = [];

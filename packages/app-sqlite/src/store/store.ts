@@ -33,7 +33,7 @@ import {
 
 /** The work of a thread that writes the database. */
 interface ThreadWork {
-  /** Rejects if the work has failed. */
+  /** The outcome of the work. It rejects if the work has failed. */
   readonly result: Promise<unknown>;
   readonly ended: Promise<unknown>;
   readonly closing: AbortController;
@@ -44,7 +44,7 @@ interface ThreadWork {
 /** Creates, opens, replaces and closes the database of a replica. */
 export class Store {
   position = newPosition();
-  /** Undefined without a database, and for one in memory. */
+  /** The open database file. Undefined without a database, and for one in memory. */
   file: OpenFile | undefined;
   /** Whether a start could not use this database yet, or would repeat a migration after a power loss. */
   needsCheckpoint = false;
@@ -82,7 +82,7 @@ export class Store {
     if (this.#failure !== undefined) return this.#failure;
     this.#failure = asStorageError(error);
     if (this.file !== undefined) this.file.hasFailed = true;
-    // Deferred, so that a failing batch names its entry first.
+    // The stop is deferred, so that a failing batch names its entry first.
     setImmediate(() => this.#failure && this.stop?.(this.#failure));
     if (!isDamage(error) || this.#folder === undefined) return this.#failure;
     this.#failure = new CorruptionError(

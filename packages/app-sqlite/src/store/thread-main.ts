@@ -29,7 +29,7 @@ function refused(what: string, reason: string): Error {
   return Object.assign(new Error(reason), { refused: what });
 }
 
-/** They stay open only during a transaction. */
+/** The connection and its functions stay open only during a transaction. */
 let connection: Connection | undefined;
 let functions: Functions | undefined;
 /** The statement that has further rows. */

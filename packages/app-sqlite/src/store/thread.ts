@@ -14,14 +14,14 @@ export interface ThreadData {
   readonly module: string;
   readonly file: string;
   readonly access: 'read' | 'write';
-  /** Shared memory. A migration ends before its next statement unless this is 0. */
+  /** The abort flag, in shared memory. A migration ends before its next statement unless this is 0. */
   readonly aborted?: Int32Array;
 }
 
 export interface ThreadRequest {
   readonly sql: string;
   readonly values: readonly SqlValue[];
-  /** Milliseconds since 1970. */
+  /** The date that the statement sees, in milliseconds since 1970. */
   readonly now: number;
   /** If set, the response may have only the first rows: see `Thread.hasMore`. */
   readonly inPages?: true;
@@ -73,7 +73,7 @@ let program: string | undefined;
 
 /** The path of the threads' program. @throws {InvalidArgumentError} if a bundle was deployed without it. */
 export function threadProgram(): string {
-  // In this package, or beside its bundle.
+  // The program is in this package, or beside its bundle.
   program ??= [path.join(ownFolder(), 'store'), ownFolder(), programFolder()]
     .map((folder) => path.join(folder, PROGRAM))
     .find((file) => existsSync(file));
@@ -97,7 +97,7 @@ async function nextResponse(worker: Worker): Promise<ThreadResponse> {
   throw new InternalError('the events of a worker thread have ended');
 }
 
-/** An `AppError` if the statement is at fault. */
+/** Rebuilds the error of a response. It is an `AppError` if the statement is at fault. */
 export function errorOfResponse(response: ThreadError): Error {
   if (response.appCode !== undefined) return new AppError(response.appCode, response.message);
   if (response.refused !== undefined) return refused(response.refused, response.message);
@@ -121,14 +121,14 @@ export class Thread {
     this.#worker = this.#start();
   }
 
-  /** The previous statement must have ended. @throws {AppError} if the statement is at fault. */
+  /** Runs a request. The previous one must have ended. @throws {AppError} if the statement is at fault. */
   run(request: Request): Promise<SqlValue[][]> {
     const rows = this.#run(request);
     this.idle = Promise.allSettled([rows]);
     return rows;
   }
 
-  /** Waits for the statement, because no binding can interrupt one. */
+  /** Ends the worker after its running statement, because no binding can interrupt one. */
   async close(): Promise<void> {
     await this.idle;
     await this.#worker?.terminate();

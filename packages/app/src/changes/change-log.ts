@@ -36,7 +36,7 @@ export interface ChangesMachine extends ReplicatedState {
   readonly changes: ChangeLog;
 }
 
-/** Clients send a call again after this response. */
+/** The response to a stale entry, after which clients send the call again. */
 function staleResponse(): Uint8Array {
   return encodeError(versionPending('the state has changed before the call was committed, so it had no effect: retry'));
 }
@@ -44,7 +44,7 @@ function staleResponse(): Uint8Array {
 /** Applies a log of changes. It runs no code of the app. */
 export class ChangeLog {
   readonly migrations: MigrationLog;
-  /** By index, in order: those that are in flight. `LeaderEvaluator` adds and deletes them. */
+  /** By index, in order: this leader's entries in flight. `LeaderEvaluator` adds and deletes them. */
   readonly ownEntries = new Map<number, OwnEntry>();
   /** On shards: the entries of the present batch, by their payloads. The shard has decoded them for their keys. */
   readonly decoded = new Map<Uint8Array, Message<Entry>>();
@@ -65,7 +65,7 @@ export class ChangeLog {
     return manifest === undefined && isMigrationEntry(decodeMessage<Entry>(payload).header);
   }
 
-  /** See `Evaluator.responseToCaller`. It also forgets the earlier ones, whose callers have left. */
+  /** See `Evaluator.responseToCaller`. It also forgets earlier responses, whose callers have left. */
   takeCallerResponse(index: number): Uint8Array | undefined {
     if (this.#callerResponses.size === 0) return undefined;
     const response = this.#callerResponses.get(index);

@@ -9,7 +9,7 @@ import { cloneState, storeChanges } from '../state/stored-state.js';
 
 /** Up to this multiple of the limit, a reserve takes idempotency keys, longer numbers and the tasks of deletes. */
 const RESERVE_FACTOR = 1.125;
-/** Less than any new row or task. */
+/** The growth that the reserve allows a command. It is less than any new row or task. */
 const SMALL_BYTES = 64;
 
 interface GrowthCheckOptions {
@@ -39,7 +39,7 @@ export class GrowthCheck {
 
   /**
    * @param changes undefined for a database, whose rows are not on the heap.
-   * @param key on shards: that of the command.
+   * @param key on shards: the shard key of the command.
    */
   allows({ state, tasks }: Contents, changes: StateChanges | undefined, scope: CommandScope, key = ''): boolean {
     const after = changes === undefined ? state : storeChanges(cloneState(state), changes);

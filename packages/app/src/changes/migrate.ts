@@ -49,7 +49,7 @@ export async function migrate(
   await writeEntry(leader, { type: 'commitMigration', base, fragments, target, migrations });
 }
 
-/** The number in flight grows only while it does not delay their commits. Returns how many there were. */
+/** Writes the fragments, and returns their count. The number in flight grows only while it delays no commit. */
 export async function sendFragments(leader: EntryWriter, base: string, texts: Iterable<string>): Promise<number> {
   const { host, signal } = leader;
   const inFlight = new Set<Promise<void>>();
@@ -70,7 +70,7 @@ export async function sendFragments(leader: EntryWriter, base: string, texts: It
   return count;
 }
 
-/** Undefined if the term has ended. */
+/** Runs the pending migrations, and returns their recorded changes. Undefined if the term has ended. */
 async function record(
   leader: EntryWriter,
   pending: readonly NamedMigration[],

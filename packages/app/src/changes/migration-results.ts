@@ -12,21 +12,22 @@ import { invalidValue } from '../errors.js';
 import { isPlainObject, type Owners } from '../state/check-value.js';
 import type { FieldValues } from '../state/fields.js';
 import { encodeKey, type Key } from '../state/keys.js';
+import { kindOf } from '../state/kind-of.js';
 import { encodeRow } from '../state/row-codec.js';
 import { Table } from '../state/table.js';
 import type { RowTree } from '../state/tree.js';
 
 /** What the runs of one migration have found. On shards, it runs once for each key. */
 export class Findings {
-  /** Sentences that quote no data. */
+  /** The warnings, as sentences that quote no data. */
   readonly warnings = new Set<string>();
   /** By table: the properties that rows have lost against rule 2, up to one more than `MAX_LISTED`. */
   readonly lost = new Map<string, Set<string>>();
-  /** Set if a row has lost them to a primitive. That is rarely intended, so `drops` would be bad advice. */
+  /** Set if a primitive has replaced a row with properties. That is rarely intended, so `drops` would be bad advice. */
   primitive: { readonly table: string; readonly kind: string } | undefined;
 }
 
-/** A row may be a dictionary, with any number of properties. */
+/** The most lost properties that are listed for a table. A row may be a dictionary, with any number of them. */
 const MAX_LISTED = 30;
 
 type RowFunction = (row: never, key: never) => unknown;
@@ -43,7 +44,7 @@ export interface FunctionRun {
   readonly initial: () => unknown;
 }
 
-/** Rule 1. @throws {AppError} `INVALID_VALUE` */
+/** Rule 1: checks the result of a migration function. @throws {AppError} `INVALID_VALUE` */
 export function checkFunctionResult(result: unknown, run: FunctionRun, { warnings }: Findings): void {
   const { state, owners } = run;
   if (!isObject(result) && typeof result !== 'function') return;
@@ -56,7 +57,7 @@ export function checkFunctionResult(result: unknown, run: FunctionRun, { warning
   );
 }
 
-/** A summary such as `{ users: 12 }` may have the names of fields too, so numbers count only among all fields. */
+/** Whether a result is a new state. A summary such as `{ users: 12 }` is not: numbers count only among all fields. */
 function isNewState(result: FieldValues, { state, hasChanged, oldNames, initial }: FunctionRun): boolean {
   const declared = initial() as FieldValues;
   const names = Object.keys(result);
@@ -74,8 +75,8 @@ function isNewState(result: FieldValues, { state, hasChanged, oldNames, initial 
 }
 
 /**
- * Rules 2 and 3. The function that it returns throws the `AppError` `INVALID_VALUE` for rule 3. Rows may have different
- * properties, so it only collects their losses for `lossOf`.
+ * Wraps a row function for rules 2 and 3. The wrapper throws the `AppError` `INVALID_VALUE` for rule 3. Rows may have
+ * different properties, so it only collects their losses for `lossOf`.
  * @param tree has the stored form of each row until its function has returned.
  */
 export function checkedRowFunction(
@@ -139,11 +140,6 @@ function has(value: unknown, name: string): boolean {
 
 function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
-}
-
-/** Such as `Object`, `Null` or `Date`. */
-function kindOf(value: unknown): string {
-  return value instanceof Table ? 'Table' : Object.prototype.toString.call(value).slice('[object '.length, -1);
 }
 
 /** A value and all objects within it. */

@@ -46,7 +46,7 @@ export class MigrationWatch implements LateUseListener {
     this.#reports = reports;
   }
 
-  /** Rule 1. @throws {AppError} `ASYNC_FUNCTION` */
+  /** Runs one step of the migration, and enforces rule 1. @throws {AppError} `ASYNC_FUNCTION` */
   step<T>(run: () => T): T {
     const promises: Promise<unknown>[] = [];
     this.#isRunning = true;

@@ -10,7 +10,7 @@ import type { Meta } from '../machine/snapshot.js';
 import { hasSchema, isTablePath, lacksField, type Manifest, missingFrom } from '../manifest.js';
 import type { StoredState } from '../state/stored-state.js';
 
-/** A build that is older than these counts as changed. */
+/** The most builds that a baseline records. An older build counts as changed. */
 const MAX_BUILDS = 16;
 
 export const COMPUTED_KEY_ADVICE =

@@ -13,12 +13,12 @@ import type { Tasks } from '../machine/tasks.js';
 
 type Failure = Pick<AppError, 'appCode'> & { readonly data?: unknown };
 
-/** Rule 2. The messages of the time limits name only the function, and a slow call is often sent again. */
+/** Rule 2: whether a message may quote input. Time limits name only the function, and a slow call is often resent. */
 export function mayQuoteInput(error: AppError): boolean {
   return isUnexpected(error) && error.appCode !== LIMIT_EXCEEDED && error.appCode !== FUNCTION_SUSPENDED;
 }
 
-/** Rule 2. The paths of a schema's issues go too, because they may be keys of the input. */
+/** Rule 2: the error with a fixed message. The paths of a schema's issues go too, as they may be keys of the input. */
 export function withoutMessage({ appCode, data }: Failure, name: string): AppError {
   const message = `${name} has failed. The log keeps no message that may quote an input`;
   return bugError(appCode, message, { data: appCode === 'INVALID_INPUT' ? { issues: [] } : data });

@@ -32,7 +32,7 @@ export class Recorder {
     if (text !== '{}') this.lines.push(`${text}\n`);
   }
 
-  /** The last line has all fields, so these leave them out. */
+  /** Applies and records each step. Its line leaves out the fields, because the last line has all of them. */
   *store(steps: Iterable<StateChanges>): Stepwise<void> {
     for (const changes of steps) {
       this.add(encodeState(this.state, { ...changes, fields: undefined }));

@@ -31,7 +31,7 @@ interface VoterBuild {
 export class Takeover {
   /** See `BuildDescription.replaced`. */
   replaced: readonly string[] = [];
-  /** See rule 4. */
+  /** Whether this takeover keeps its host unready: see rule 4. */
   readonly delaysReadiness: boolean;
   readonly #start: SharedHost['start'];
   readonly #host: AppHost;

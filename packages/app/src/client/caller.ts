@@ -131,7 +131,7 @@ export class Caller<K extends string | undefined> {
   ): Uint8Array {
     const { app, cluster, version, migrations, sqlHash } = this.#names;
     const text = encode(input, () => `the input of ${name}`, undefined, type === 'call' ? INPUT_LIMIT : undefined);
-    // Any node may serve a query or a watch, so no response of the leader can ask for them.
+    // Any node may serve a query or a watch, so no response of the leader can ask for the dropped fields.
     const drops =
       type === 'query' && Object.hasOwn(this.#schemas, name) ? droppedBySchema(this.#schemas, name, text) : undefined;
     const data = type === 'call' || undefined;
@@ -224,7 +224,7 @@ export class Caller<K extends string | undefined> {
   }
 }
 
-/** The node's message has its limit, but the node does not know how an input is encoded. */
+/** Adds the limit for files to the node's message, because the node does not know how an input is encoded. */
 function withFileLimit(error: EntryTooLargeError): EntryTooLargeError {
   const { message, stack } = error;
   error.message = `${message}. ${DEFAULT_FILE_LIMIT}`;
@@ -233,7 +233,7 @@ function withFileLimit(error: EntryTooLargeError): EntryTooLargeError {
   return error;
 }
 
-/** Such a read needs no leader, so it waits for no takeover. */
+/** Whether a read is local. Such a read needs no leader, so it waits for no takeover. */
 function isLocal({ level }: ReadOptions): boolean {
   return (typeof level === 'object' ? level.type : level) === 'local';
 }
@@ -252,7 +252,7 @@ const CALL_OPTIONS = {
 };
 const COMMAND_OPTIONS = { ...CALL_OPTIONS, idempotencyKey: true };
 
-/** Without this check, a JavaScript caller's second input would be silently dropped. */
+/** Checks the options of a call. Otherwise a JavaScript caller's second input would be silently dropped. */
 function checkCallOptions(name: string, options: unknown, names: typeof CALL_OPTIONS): void {
   if (typeof options !== 'object' || options === null)
     throw new InvalidArgumentError(`${name} takes one input, and then options: pass several values as one object`);

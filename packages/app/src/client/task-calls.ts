@@ -74,7 +74,7 @@ export class TaskCalls<O> {
     return { ...page, next: page.hasMore && last !== undefined ? cursorOf(last) : undefined };
   }
 
-  /** Lists all before it changes any, because a task that fails again would come up again. */
+  /** Lists all matching tasks before any is changed, because a task that fails again would come up again. */
   async #select(call: string, filter: TaskFilter, options: O | undefined): Promise<EncodedTask[]> {
     if (Object(filter) !== filter) throw new InvalidArgumentError(`${call} needs the key of a task, or a filter`);
     checkOptionNames(call, filter, FILTER, { only: true });

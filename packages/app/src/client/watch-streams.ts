@@ -66,7 +66,7 @@ function chooseNode({ homeAddress, addresses }: RaftClient): string | undefined 
 
 /** One call of `WATCH_MANY_METHOD`. */
 class SharedStream {
-  /** Undefined for the leader. */
+  /** The node that serves this stream, or undefined for the leader. */
   readonly node: string | undefined;
   hasResponded = false;
   readonly #outgoing = new AsyncQueue<Uint8Array>();

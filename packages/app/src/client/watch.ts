@@ -42,7 +42,7 @@ function isPermanent(error: unknown): boolean {
 export interface WatchSource {
   /** Reads one result, with the timeout and the errors of a query. */
   read(signal: AbortSignal): Promise<Uint8Array>;
-  /** Its first result is linearizable. */
+  /** Opens a stream of results, of which the first is linearizable. */
   stream(signal: AbortSignal): AsyncIterable<Positioned>;
 }
 
@@ -52,12 +52,12 @@ export class OpenWatches {
   readonly #byKey = new Map<string | undefined, { readonly writes: OwnWrites; readonly watches: Set<Watch> }>();
   #isClosed = false;
 
-  /** Undefined if no watch is open for this key. */
+  /** The client's own writes to this key. Undefined if no watch is open for it. */
   writesOf(key: string | undefined): OwnWrites | undefined {
     return this.#byKey.get(key)?.writes;
   }
 
-  /** See `Watch`. It starts when it is first read. */
+  /** Opens a `Watch`, which starts when it is first read. */
   open(
     source: WatchSource,
     key: string | undefined,
@@ -167,7 +167,7 @@ class Watch {
     this.#wake?.();
   }
 
-  /** If the later commands have not changed the result, the stream would never say so. */
+  /** Reopens the stream after an outdated result: it would stay silent if later commands have not changed that. */
   #catchUp(): void {
     if (this.#waitsForHold || this.#failure !== undefined) return;
     // A hold is for the second try, and is of no use if the query takes longer than it lasts.
@@ -231,8 +231,8 @@ class Watch {
   }
 
   /**
-   * This query has the timeout and the errors that the caller expects. But the leader's clock or code may be ahead of
-   * those of the stream's node, whose results would then seem to go back. So its result is only a fallback.
+   * The first query has the timeout and the errors that the caller expects. But the leader's clock or code may be ahead
+   * of those of the stream's node, whose results would then seem to go back. So its result is only a fallback.
    */
   async #readFirst(signal: AbortSignal): Promise<void> {
     const known = this.#writes.count;
@@ -249,7 +249,7 @@ class Watch {
     this.#onResult({ value: await this.#source.read(signal) }, known, signal);
   }
 
-  /** Clients and nodes limit their streams. Without polling, a watch that gets no stream would silently go stale. */
+  /** Polls the query. Clients and nodes limit their streams, and a watch that gets none would silently go stale. */
   async #poll(signal: AbortSignal): Promise<void> {
     try {
       await this.#read(signal);

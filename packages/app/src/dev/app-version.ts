@@ -98,7 +98,7 @@ async function load(machine: Machine, from: Version, source: Source): Promise<vo
   });
 }
 
-/** An `upgrade` entry must not fail. @throws {AppError} */
+/** Tries the migration first, because an `upgrade` entry must not fail. @throws {AppError} */
 function tryMigration({ calls, code }: Machine): void {
   try {
     calls.tryMigration(code.previous);

@@ -51,7 +51,7 @@ export function hostDevelopmentApp<A extends DeclaredApp>(
       const { digest, meta } = machine;
       const save = (responses: readonly Uint8Array[]): readonly Uint8Array[] => {
         const hasRows = commands.some((command) => hasWritten(machine.engine, command));
-        // This comes first, so that no start goes back to before a saved change.
+        // The undo folder is deleted first, so that no start goes back to before a saved change.
         if (hasRows || machine.digest !== digest) rmSync(undoFolder(options.folder), { recursive: true, force: true });
         file.save(machine);
         // `state()` may give another result each time.
@@ -105,7 +105,7 @@ export async function carryOver(
     cpSync(canUndo ? undo : source.folder, undoFolder(source.next), { recursive: true });
 }
 
-/** A watcher restarts the node at each save, so a migration may have run before it was complete. */
+/** Starts again from the undo folder. A watcher restarts at each save, so an incomplete migration may have run. */
 async function redo(code: BuildVersion, source: Source, { edited, removed }: Edits, write: Write): Promise<boolean> {
   using before = openStored(code, { ...source, folder: undoFolder(source.folder) });
   const earlier = before.meta.migrations ?? [];
@@ -144,7 +144,7 @@ async function writeFitted(code: BuildVersion, stored: Stored, { log }: Source, 
   if (unfit.length > 0) log(`timers and effects that this code cannot run were dropped: ${unfit.length}`);
 }
 
-/** In memory, the result of a removed migration stays, so it must not run again when its branch returns. */
+/** The migrations to record. In memory, a removed one's result stays, so it must not rerun when its branch returns. */
 function appliedMigrations({ app, migrations }: BuildVersion, meta: Meta): MigrationRecord[] {
   const own = migrations.map(({ name, checksum }) => ({ name, checksum }));
   const all = [...(hasDatabase(app) ? [] : (meta.migrations ?? [])), ...own];

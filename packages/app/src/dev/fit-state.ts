@@ -30,7 +30,7 @@ function typeOf(value: unknown): Shape[string] {
 /**
  * Gives a stored state the fields that were added to the initial state of `app`. A field that is gone keeps its data,
  * as in a cluster.
- * @param shape that of the initial state with which it was stored.
+ * @param shape the shape of the initial state with which `stored` was saved.
  * @throws {AppError} if a field with data has another type.
  */
 export function fitState(stored: StoredState, shape: Shape, app: DeclaredApp): Drift & { readonly state: StoredState } {
@@ -60,7 +60,7 @@ function fitObject(
       if (isPlainObject(value)) fitObject(value, old, initial[name] as typeof initial, `${path}.${name}`, drift);
     } else if (value instanceof Table ? value.size > 0 : value !== undefined && value !== null) {
       if (isGone) drift.kept.push(`${path}.${name}`);
-      // A migration may have given it the new type.
+      // A migration may have given the field the new type.
       else if (!hasType(value, type)) throw invalidValue(`${path}.${name} has another type`);
     } else if (isGone) Reflect.deleteProperty(data, name);
     else data[name] = initial[name];

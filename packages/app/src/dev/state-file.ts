@@ -22,9 +22,9 @@ export type Rename = (from: string, to: string) => void;
 
 interface Line {
   readonly meta: Meta;
-  /** Only in the first line. */
+  /** The shape of the initial state. Only in the first line. */
   readonly shape?: Shape | undefined;
-  /** Only in the first line: see `editsOf`. */
+  /** The migrations of the code that has stored the data. Only in the first line: see `editsOf`. */
   readonly declared?: readonly MigrationRecord[] | undefined;
   readonly fields?: EncodedFields | undefined;
   readonly tables: readonly [name: string, rows: Change<Row>[]][];
@@ -68,7 +68,7 @@ export class StateFile {
   }
 }
 
-/** It skips the nodes that the trees share. */
+/** The differences between two trees. It skips the nodes that they share. */
 function changes<V>(before: Tree<string, V>, after: Tree<string, V>): Change<V>[] {
   const found: Change<V>[] = [];
   interopDefault(diff)<string, V, never>(

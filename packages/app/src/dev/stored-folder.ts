@@ -15,7 +15,7 @@ export const STATE_FILE = 'state.jsonl';
 const DATABASE_FILE = 'app.db';
 
 export interface Source {
-  /** Has the state. It never changes. */
+  /** The folder with the state. It never changes. */
   readonly folder: string;
   /** A folder for temporary files. */
   readonly scratch: string;
@@ -31,7 +31,7 @@ export function hasDevelopmentState(folder: string): boolean {
   return [STATE_FILE, DATABASE_FILE].some((file) => existsSync(path.join(folder, file)));
 }
 
-/** `fitTo` of the result runs the pending named migrations of `code`. */
+/** Opens the stored state. `fitTo` of the result runs the pending named migrations of `code`. */
 export function openStored(code: Version, { folder, scratch, sqlite }: Source): Stored {
   const file = path.join(folder, DATABASE_FILE);
   if (existsSync(file)) {

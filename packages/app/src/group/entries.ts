@@ -40,11 +40,11 @@ interface EntriesDeps {
   readonly members: MemberWatch;
   readonly callers: Callers;
   readonly calls: CallCounts;
-  /** In each entry that this node writes. */
+  /** The random seed in each entry that this node writes. */
   readonly seed: string;
-  /** Milliseconds since 1970. */
+  /** This node's date, in milliseconds since 1970. */
   readonly date: () => number;
-  /** Those of the mode in force. */
+  /** The rules of the mode in force. */
   readonly rules: () => EntryRules;
 }
 
@@ -54,7 +54,7 @@ export class Entries {
   readonly seed: string;
   readonly rules: () => EntryRules;
   readonly #deps: EntriesDeps;
-  /** No client can write one of these. */
+  /** The payloads that `own` has made. No client can write one of them. */
   readonly #own = new WeakSet<Uint8Array>();
   #host: AppHost | undefined;
 
@@ -121,7 +121,7 @@ export class Entries {
     );
   }
 
-  /** The log gets the output of the schema, so defaults and transforms run once, at the leader. @throws {AppError} */
+  /** The schema's output, for the log. So defaults and transforms run once, at the leader. @throws {AppError} */
   checkedInput(app: DeclaredApp, request: Request, text: string): string {
     const { machine, callers, calls, date } = this.#deps;
     const { name } = request;
@@ -173,7 +173,7 @@ export class Entries {
     return this.#stamp({ ...this.#taskOperation(request), key: request.key });
   }
 
-  /** It refuses no key, because a repeated request must reach the state machine to get its first result. */
+  /** The operation for a task. No key is refused: a repeated request gets its first result from the state machine. */
   #taskOperation({ type, name: id, key = '' }: Request): Operation {
     const task = this.#deps.machine.tasks.get(key, id);
     const awaitsRetry = task !== undefined && task.error === undefined && task.attempts > 0;
@@ -181,7 +181,7 @@ export class Entries {
     return { type: 'dismiss', id, orPending: type === 'drop' || undefined };
   }
 
-  /** It changes `operation`. */
+  /** Adds the date, the seed and the other fields of `Stamp` to `operation` in place, and encodes the entry. */
   #stamp(operation: Operation, input?: string): Uint8Array {
     const { seed } = this;
     const now = this.#deps.date();

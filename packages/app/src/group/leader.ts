@@ -6,7 +6,7 @@ import type { Entries } from './entries.js';
 
 /** The clock of timers, retries and cron jobs. */
 export interface AppClock extends Clock {
-  /** Milliseconds since 1970. */
+  /** The date, in milliseconds since 1970. */
   date(): number;
   /** Milliseconds after which the scheduler reads the date again, in case it has jumped. Default: 10,000. */
   readonly maxSleep?: number;
@@ -56,7 +56,7 @@ export async function writeEntry(
       unwrapResponse(await host.write(entries.own(operation, input)));
       return true;
     } catch (error) {
-      // A stale entry, backpressure, a full disk, a wrong clock, or the end of the term. The node reports the latter.
+      // Retry after a stale entry, backpressure, a full disk, a wrong clock, or the term's end, which the node reports.
       const isStale = error instanceof AppError && entries.rules().isStale?.(error) === true;
       if (!isStale && (error instanceof AppError || !(error instanceof RaftError))) throw error;
     }

@@ -42,7 +42,7 @@ export interface Sample {
 interface MemberWatchDeps {
   readonly clock: Dates;
   readonly log: (line: string) => void;
-  /** By host. The groups of a host share them, so that the polls do not grow with the number of shards. */
+  /** The samples by host. A host's groups share them, so that the polls do not grow with the number of shards. */
   readonly samples?: Map<string, Sample> | undefined;
   /** Called after each comparison of the clocks. */
   changed(): void;
@@ -57,7 +57,7 @@ interface MemberWatchDeps {
 export class MemberWatch {
   /** By member: the descriptions of the last poll. */
   descriptions: ReadonlyMap<string, Description> = new Map();
-  /** Grows whenever this node's date jumps. */
+  /** How often this node's date has jumped. */
   jumps = 0;
   readonly #deps: MemberWatchDeps;
   #host: AppHost | undefined;
@@ -172,7 +172,7 @@ export class MemberWatch {
     return true;
   }
 
-  /** Replaces a poll in progress. Up to its first request it is synchronous, so a sole voter never waits. */
+  /** Polls, replacing a poll in progress. Up to its first request it is synchronous, so a sole voter never waits. */
   async #pollMembers(host: AppHost): Promise<void> {
     const members = host.members?.() ?? [];
     const poll = (this.#poll = {});
@@ -252,7 +252,7 @@ export class MemberWatch {
     this.#deps.changed();
   }
 
-  /** In bytes. Infinity if no member has reported its heap. */
+  /** The smallest heap of a member, in bytes. Infinity if no member has reported its heap. */
   get smallestHeap(): number {
     return Math.min(...this.#heaps.values());
   }

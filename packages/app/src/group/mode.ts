@@ -40,7 +40,7 @@ export interface Mode extends EntryRules {
   readonly buildError?: string | undefined;
   /** Turns a client's write into an entry. @throws {RaftError} to refuse it. */
   prepare(request: Request, input: string): Uint8Array;
-  /** Returns the encoded result. @throws {RaftError} */
+  /** Runs a query, and returns its encoded result. @throws {RaftError} */
   query(request: Request, input: string, options: QueryOptions): MaybePromise<string>;
   status(): Pick<AppStatus, 'version' | 'upgradeError' | 'migrations' | 'switchWaitsFor'>;
   /** What operators see beyond the status. It replaces the replica's own fields. */

@@ -19,13 +19,13 @@ import { schemaLimits } from '../schema.js';
 export interface ThreadLimit {
   /** Aborts the query if rows of that many bytes would nearly fill the heap. */
   checkSize(bytes: number): void;
-  /** Call it when the thread is free again. */
+  /** Ends the limit. Call it when the thread is free again. */
   end(): void;
 }
 
-/** Up to this many characters, a loop is quicker than a native call. */
+/** Up to this many characters, a loop hashes an input more quickly than a native call. */
 const SHORT_INPUT = 64;
-/** The frames of lol and of a library, such as Drizzle, would hide those of the app. */
+/** Stack frames in a limit's error. With fewer, those of lol and of a library such as Drizzle would hide the app's. */
 const STACK_FRAMES = 32;
 
 export interface LimitedCall {
@@ -34,10 +34,10 @@ export interface LimitedCall {
   /** The app's function. */
   readonly code?: unknown;
   readonly index?: number;
-  /** As the client has sent it. For a timer, it identifies the timer. */
+  /** The input as the client has sent it. For a timer, it identifies the timer. */
   readonly input?: string;
   readonly isTimer?: boolean | undefined;
-  /** It replaces `input`. `CallLimits` sets it, because each phase of the call needs it. */
+  /** The hash that replaces `input`. `CallLimits` sets it, because each phase of the call needs it. */
   inputHash?: number | undefined;
 }
 
@@ -48,7 +48,7 @@ interface RunningCall extends WatchedCall {
 
 interface CallLimitsDeps {
   readonly host: Pick<AppHost, 'node' | 'group' | 'signal' | 'threadCalls' | 'entryChecksum'>;
-  /** They change when a log of calls ends. */
+  /** The time limits in force. They change when a log of calls ends. */
   readonly limits: () => CheckedTimeLimits;
   readonly incidents: Incidents;
 }
@@ -71,7 +71,7 @@ export class CallLimits {
   #subjects: Partial<Record<LimitedCall['kind'], Map<string, Subject>>> = {};
   /** The limits that `#subjects` have. */
   #limits: CheckedTimeLimits | undefined;
-  /** What the watchdog's thread has got. */
+  /** The peers that were last posted to the watchdog's thread. */
   #peers: Peers = { id: this.#watchdog.newId(), calls: [] };
   #currentCalls: (() => Peers['calls']) | undefined;
   #checksumOf: AppHost['entryChecksum'];
@@ -186,12 +186,12 @@ export class CallLimits {
     queueMicrotask(() => process.nextTick(this.endCallbacks));
   }
 
-  /** Call it once a query's promise has settled, because the next callbacks may be its caller's. */
+  /** Ends `limitCallbacks`. Call it once a query's promise has settled, as the next callbacks may be its caller's. */
   readonly endCallbacks = (): void => {
     this.#watchdog.running = undefined;
   };
 
-  /** Each later run of these schemas has the limit of a command. */
+  /** Gives each later run of these schemas the limit of a command. */
   limitSchemas(schemas: Schemas): void {
     schemaLimits.set(schemas, (name, input, check) => this.run({ kind: 'schema', name, input }, check));
   }

@@ -15,23 +15,23 @@ export interface Incident {
   /** A hash of the input. */
   readonly input: number;
   readonly index: number;
-  /** That of the entry at `index`, if the call has applied it. */
+  /** The checksum of the entry at `index`, if the call has applied it. */
   readonly checksum?: number | undefined;
-  /** Milliseconds since 1970. */
+  /** The date of the incident, in milliseconds since 1970. */
   readonly date: number;
-  /** That of the call's error. */
+  /** The message of the call's error. */
   readonly message?: string | undefined;
-  /** Set if the call has run on another member. */
+  /** The notice of the other member, if the call has run there. */
   readonly notice?: Notice | undefined;
 }
 
 /** What a member sends about a call that blocks it. Its later notices with the same `id` replace the earlier ones. */
 export interface Notice extends Pick<Incident, 'code' | 'input'> {
-  /** `running` is no incident. */
+  /** The cause of the incident, or `running`, which is no incident. */
   readonly cause: 'running' | 'slow' | 'overrun' | 'passed';
   readonly node: string;
   readonly id: number;
-  /** Milliseconds on the sender's monotonic clock. */
+  /** When the notice was sent, in milliseconds on the sender's monotonic clock. */
   readonly sentAt: number;
 }
 
@@ -49,27 +49,27 @@ export interface Refusal extends Pick<Incident, 'message'> {
  * leader. That is 2 where one incident may be the node's fault.
  */
 const RULES = {
-  /** It has failed for its limit before it has blocked its node. */
+  /** The call has failed for its limit before it has blocked its node. */
   exceeded: { sameInput: 1, anyInput: Infinity, timer: 1, duration: 10_000 },
-  /** It has blocked a node. For this and the next two causes, see `runWatchdog`. */
+  /** The call has blocked a node. For this and the next two causes, see `runWatchdog`. */
   slow: { sameInput: 1, anyInput: Infinity, timer: 2, duration: 10_000 },
   overrun: { sameInput: 1, anyInput: Infinity, timer: 1, duration: 600_000 },
   passed: { sameInput: Infinity, anyInput: Infinity, timer: Infinity, duration: 0 },
-  /** It has ended the process. */
+  /** The call has ended the process. */
   stuck: { sameInput: 1, anyInput: 2, timer: 1, duration: 600_000 },
   /** The process has ended during the call, perhaps for another reason. */
   crashed: { sameInput: 2, anyInput: 3, timer: 2, duration: 600_000 },
 } as const;
 /** An incident also counts for this multiple of the time limit, so that it outlasts a call's way over all nodes. */
 const LIMIT_FACTOR = 10;
-/** Of each cause. */
+/** The most incidents that are kept of each cause. */
 const MAX_INCIDENTS = 100;
 /** A function is a problem once `count` of its calls have blocked a node within `duration` milliseconds. */
 const OFTEN = { count: 3, duration: 600_000 };
 
 export const ADVICE = 'correct it, split its work, or see timeLimits in docs/bugs.md';
 
-/** In the folder of the app. */
+/** The watchdog's record of a long call, in the folder of the app. */
 const RUNNING_CALL_FILE = 'running-call.json';
 
 /**
@@ -80,19 +80,19 @@ export class Incidents {
   /** The folder of the app. */
   readonly folder: string | undefined;
   readonly file: string | undefined;
-  /** Those of earlier processes. Undefined before `load`. */
+  /** The incidents of earlier processes. Undefined before `load`. */
   earlier: readonly Incident[] | undefined;
   #all: readonly Incident[] = [];
   readonly #log: ((line: string) => void) | undefined;
 
-  /** @param log that of the node, and not of one group. */
+  /** @param log the log of the node, and not of one group. */
   constructor(folder: string | undefined, log?: (line: string) => void) {
     this.#log = log;
     this.folder = typeof folder === 'string' && folder !== '' ? path.resolve(folder) : undefined;
     this.file = this.folder && path.join(this.folder, RUNNING_CALL_FILE);
   }
 
-  /** What the file has. The last one is the call during which the process has ended. */
+  /** The incidents in the file. The last one is the call during which the process has ended. */
   read(): Incident[] {
     if (this.file === undefined || !existsSync(this.file)) return [];
     try {
@@ -131,7 +131,7 @@ export class Incidents {
     this.#all = [...this.#all.filter((each) => each !== displaced), incident];
   }
 
-  /** Notices may overtake each other. */
+  /** Records the notice of another member. Notices may overtake each other, so an older one is ignored. */
   receive(notice: Notice): void {
     const { node, id, code, input, cause, sentAt } = notice;
     if (cause === 'running') return;

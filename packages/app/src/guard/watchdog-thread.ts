@@ -7,15 +7,15 @@ import type { Incident, Notice } from './incidents.js';
 export const CELL = {
   /** The serial number of the running call, or 0. */
   running: 0,
-  /** That of the latest call. */
+  /** The serial number of the latest call. */
   latest: 1,
-  /** That of the latest call that has failed for its limit. */
+  /** The serial number of the latest call that has failed for its limit. */
   failed: 2,
-  /** That of the latest call that the thread has measured. The next two cells are about that call. */
+  /** The serial number of the latest call that the thread has measured. The next two cells are about that call. */
   measured: 3,
-  /** The milliseconds by which it has exceeded its limit. */
+  /** The milliseconds by which the measured call has exceeded its limit. */
   excess: 4,
-  /** The position of its latest notice in `CAUSES`. */
+  /** The position of the measured call's latest notice in `CAUSES`. */
   notice: 5,
   subject: 6,
   input: 7,
@@ -32,15 +32,15 @@ export interface Subject {
   readonly id: number;
   /** See `Peers.id`. */
   readonly peers: number;
-  /** Begins each line that the thread prints. */
+  /** The node's id, which begins each line that the thread prints. */
   readonly node: string;
   readonly group: string;
-  /** Such as "the command pay". */
+  /** The subject's name in messages, such as "the command pay". */
   readonly what: string;
   /** See `Incident.code`. */
   readonly code: string;
   readonly isQuery: boolean;
-  /** Milliseconds. */
+  /** The time limit, in milliseconds. */
   readonly limit: number;
   /** See `Incidents`. */
   readonly file: string | undefined;
@@ -55,7 +55,7 @@ export interface Peers {
 
 export interface WatchedCall {
   readonly subject: Subject;
-  /** 0 for a query. */
+  /** The index of the call's entry, or 0 for a query. */
   readonly index: number;
   /** See `Incident.checksum`. */
   readonly checksum?: number | undefined;
@@ -84,7 +84,7 @@ export interface ThreadData {
 
 /** Writes to standard error, because the log may need the event loop. */
 export function printCall({ subject, index, checksum }: WatchedCall, text: string, frames = ''): void {
-  // As `entryName`, which the thread cannot import.
+  // The format is that of `entryName`, which the thread cannot import.
   const suffix = checksum === undefined ? '' : ` (checksum ${checksum.toString(16).padStart(8, '0')})`;
   const line = `${subject.node}: ${subject.what}${index === 0 ? '' : ` at index ${index}${suffix}`} ${text}`;
   try {
@@ -155,7 +155,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
   let [serial, latest, awakeUntil, time, processorTime, maxBytes] = [0, 0, 0, 0, 0, 0];
   /** Of the running call: the time that counts for its limit, its own time and sleep, and its elapsed time. */
   let [spent, blocked, elapsed] = [0, 0, 0];
-  /** The length of its present wait. */
+  /** The length of the running call's present wait. */
   let waited = 0;
 
   function read(descriptor: number): string {
@@ -168,7 +168,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     return 1_024 * Number(/^VmRSS:\s*(\d+)/m.exec(read(statistics.status))?.[1]);
   }
 
-  /** Other threads compile, collect garbage and run SQL. Only Linux gives the time of the watched one. */
+  /** The watched thread's processor time. Only Linux excludes the threads that compile, collect garbage and run SQL. */
   function readThread(): { readonly total: number; readonly maySleep: boolean } {
     if (statistics === undefined) {
       const { user, system } = process.cpuUsage();
@@ -198,7 +198,7 @@ export function runWatchdog(print: typeof printCall, record: typeof recordCall, 
     if (isDebugged && waited >= BREAKPOINT) spent = blocked = elapsed = 0;
   }
 
-  /** A full heap ends the process without a warning. `Watchdog` deletes the record as the call ends. */
+  /** Records the call, as a full heap ends the process without a warning. `Watchdog` deletes the record at its end. */
   function recordRunning(seen: WatchedCall): void {
     Atomics.store(cells, cell.recorded, -serial);
     if (Atomics.load(cells, cell.running) === serial) record(seen, 'crashed', print);

@@ -50,7 +50,7 @@ export class Watchdog {
   #ids = 0;
   #serial = 0;
   #call: WatchedCall | undefined;
-  /** From the first check after the thread has measured the running call. */
+  /** The heap budget, from the first check after the thread has measured the running call. */
   #heap: HeapBudget | undefined;
   /** `CELL.excess` at the last check. */
   #excess = NaN;
@@ -153,7 +153,7 @@ export class Watchdog {
     Atomics.notify(cells, CELL.isAsleep);
   }
 
-  /** The thread would do so only at its next tick, and a kill before that would be blamed on the call. */
+  /** Deletes a call's record now. The thread would wait for its next tick, and an earlier kill would blame the call. */
   #deleteRecord(ended: WatchedCall): void {
     if (Math.abs(Atomics.load(this.#cells, CELL.recorded)) !== this.#serial) return;
     Atomics.wait(this.#cells, CELL.recorded, -this.#serial, RECORD_TIMEOUT);

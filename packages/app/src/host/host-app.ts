@@ -18,9 +18,9 @@ export interface HostedApp<A extends DeclaredApp> extends CodedApp<Uint8Array, U
   localStatus(): AppStatus;
   /** @internal */
   localReport(): LocalReport;
-  /** @internal Call it after `install`. */
+  /** @internal What this code would do with the installed backup. Call it after `install`. */
   restorePlan(): RestorePlan | undefined;
-  /** @internal As far as this node has applied its log. */
+  /** @internal Whether the app logs changes, as far as this node has applied its log. */
   replicatesChanges(): boolean;
   /** @internal See `Deploy.callHold`. */
   callHold(isClosing: boolean): CallHold | undefined;

@@ -29,7 +29,7 @@ const SUSPECT_DELAY = 10_000;
 const LONG_SUSPECT = 60_000;
 
 interface Leader extends WorkingLeader {
-  /** The one in force. */
+  /** The mode in force. */
   readonly mode: () => Mode;
 }
 
@@ -76,7 +76,7 @@ export class Scheduler {
     return !this.#isAwake && [...this.#running.values()].every(({ size }) => size === 0);
   }
 
-  /** Call when tasks or handlers have changed. */
+  /** Schedules a check for due tasks. Call it when tasks or handlers have changed. */
   wake(): void {
     if (this.#isAwake) return;
     this.#isAwake = true;
@@ -91,7 +91,7 @@ export class Scheduler {
     return this.#runs.drain(resumed);
   }
 
-  /** Whether its term continues. */
+  /** Whether this scheduler's leader term continues. */
   get leads(): boolean {
     return !this.#leader.signal.aborted;
   }
@@ -165,7 +165,7 @@ export class Scheduler {
     return true;
   }
 
-  /** Returns the milliseconds after which the queue needs attention again. */
+  /** Starts the due tasks of a queue. Returns the milliseconds after which it needs attention again. */
   #startQueue(queue: string, now: number): number {
     const { machine, workers, clock, isDraining } = this.#leader;
     if (queue !== TIMERS && isDraining()) return Infinity;
@@ -249,7 +249,7 @@ export class Scheduler {
       });
   }
 
-  /** The leader checks the input, as it does for a client, so that no schema runs on the other nodes. */
+  /** Fires a timer. The leader checks its input, as it does for a client, so that no schema runs on other nodes. */
   #fire({ id, key, name, input }: Task): Promise<unknown> {
     const { rules, meta } = this.#leader.machine;
     const { version, input: schemas } = (rules as Version).app;

@@ -21,16 +21,16 @@ captureRootContext(AsyncResource);
 
 /** One attempt of an effect or of a cron run. */
 export interface Run {
-  /** The same for all attempts, on all nodes. Use it as an idempotency key. */
+  /** The task's key, which is the same for all attempts, on all nodes. Use it as an idempotency key. */
   readonly key: string;
-  /** Starts at 1. An attempt interrupted by a leader change is not counted. */
+  /** The number of this attempt, from 1. An attempt interrupted by a leader change is not counted. */
   readonly attempt: number;
   /** Fires at the timeout, when this node stops leading, and if the task is dropped or moves to another shard. */
   readonly signal: AbortSignal;
 }
 
 export interface EffectRun extends Run {
-  /** Higher for each later effect with the same ordering key, also after a restore. It has gaps, and up to 53 bits. */
+  /** A number that grows for each effect of an ordering key, also after a restore. It has gaps, and up to 53 bits. */
   readonly sequence: number;
   readonly orderingKey: string | undefined;
 }
@@ -67,7 +67,7 @@ export interface CronOptions extends RetryOptions {
   readonly timeZone?: string | undefined;
   /** Whether all missed runs are made up, in order. If false, only the first is. Default: true. */
   readonly catchUp?: boolean | undefined;
-  /** At least a second. A run that cannot start this soon after its date is skipped. Default: no limit. */
+  /** A time of at least a second. A run that cannot start this soon after its date is skipped. Default: no limit. */
   readonly catchUpWindow?: number | undefined;
 }
 
@@ -120,21 +120,21 @@ export interface Handler {
 const RETRY_OPTIONS: OptionNames<RetryOptions> = { attempts: true, timeout: true, drainTimeout: true };
 const EFFECT_OPTIONS: OptionNames<EffectOptions> = { ...RETRY_OPTIONS, concurrency: true };
 const CRON_OPTIONS: OptionNames<CronOptions> = { ...RETRY_OPTIONS, timeZone: true, catchUp: true, catchUpWindow: true };
-/** Docker ends a container 10 seconds after its signal, and the rest of a shutdown needs time too. */
+/** The default `drainTimeout`. Docker ends a container 10 seconds after its signal, and other steps need time too. */
 const DRAIN_TIMEOUT = 5_000;
 /** The longest delay of a timer of Node, in milliseconds. */
 const MAX_OPTION = 2 ** 31 - 1;
 
 type TimeOption = 'timeout' | 'drainTimeout';
 
-/** The effects of the newest version that has this one. */
+/** The effects of the newest version that has the effect `name`. */
 function effectsWith(latest: Version, name: string): DeclaredApp['effects'] | undefined {
   return historyOf(latest).findLast(({ app }) => Object.hasOwn(app.effects, name))?.app.effects;
 }
 
 /** The background work that a program has registered. */
 export class Workers<A extends DeclaredApp = DeclaredApp> implements Background<A> {
-  /** By the name of their queue. */
+  /** The handlers, by the name of their queue. */
   readonly handlers = new Map<string, Handler>();
   readonly leads = new Leads();
   /** Called after each new handler, and when `isRestoring` changes. */

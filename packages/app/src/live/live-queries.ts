@@ -18,7 +18,7 @@ const TICK = 1_000;
 /** A node ends its watches if it cannot read for this long. */
 const READ_TIMEOUT = 3_000;
 const ELECTION_POLL = 50;
-/** For a query that waits for a worker thread. */
+/** The timeout of a query that waits for a worker thread. */
 const RUN_TIMEOUT = 600_000;
 /** Without a change, a query runs again only after this multiple of its duration. */
 const IDLE_FACTOR = 10;
@@ -30,7 +30,7 @@ const SLICE = 4;
 const PAUSE_FACTOR = 2;
 /** Writes within this time share their reruns. */
 const MIN_INTERVAL = 5;
-/** Runs that wait for a worker thread. Its queue has 1,000 slots, which ordinary queries need too. */
+/** The most runs that wait for a worker thread. Its queue has 1,000 slots, which ordinary queries need too. */
 const MAX_RUNNING = 256;
 /**
  * @limit Bytes for the watches of one group on a node. Each counts with its request and 1 KiB, so about 110,000 fit.
@@ -43,7 +43,7 @@ const WATCH_BYTES = 1024;
 export type RunQuery = (payload: Uint8Array, timeLeft?: () => number, reads?: ReadSet) => MaybePromise<Uint8Array>;
 
 export interface Watcher {
-  /** The bytes are shared. */
+  /** Gets a result, whose bytes are shared with other watchers. */
   result(value: Uint8Array, index: number): void;
   /** The watch has ended. `isNodeError` means that this node can serve no watch now. */
   failed(error: unknown, isNodeError: boolean): void;
@@ -64,7 +64,7 @@ interface SharedQuery {
   result?: Uint8Array;
   /** Whether the result may change with time alone. True during a run, so that a new watcher waits for the next. */
   isTimed: boolean;
-  /** When it runs again without a change. During a run: when that times out. */
+  /** When the query runs again without a change. During a run: when that times out. */
   dueAt: number;
 }
 
@@ -81,7 +81,7 @@ export class LiveQueries {
   readonly #runQuery: RunQuery;
   readonly #log: (line: string) => void;
   readonly #dependencies: Dependencies<SharedQuery>;
-  /** By request, in the order of their last runs. */
+  /** The queries by request, in the order of their last runs. */
   readonly #queries = new Map<string, SharedQuery>();
   readonly #due = new Map<SharedQuery, 'change' | 'audit'>();
   readonly #running = new Set<SharedQuery>();
@@ -108,7 +108,7 @@ export class LiveQueries {
     this.#dependencies = new Dependencies(machine);
   }
 
-  /** `watch` has checked it. */
+  /** The attached host. `watch` has checked that it can read the state. */
   get #host(): Required<AppHost> {
     return this.#attached as Required<AppHost>;
   }
@@ -120,7 +120,7 @@ export class LiveQueries {
   }
 
   /**
-   * The first result is linearizable, so a client never gets an older one, even if it switches nodes.
+   * Starts a watch. Its first result is linearizable, so a client never gets an older one, even if it switches nodes.
    * Returns the function that releases the watch. Call it once, also after a failure.
    * @throws {RaftError}
    */
@@ -224,7 +224,7 @@ export class LiveQueries {
     else clock.defer(read);
   }
 
-  /** Runs while the state is that of `index`. */
+  /** Admits new watchers, and runs the due queries. Call it while the state is that of `index`. */
   #update(index: number, joining: readonly (readonly [Watcher, SharedQuery])[]): void {
     const { clock } = this.#host;
     const startedAt = clock.now();
@@ -252,7 +252,7 @@ export class LiveQueries {
     if (result !== undefined) watcher.result(result, index);
   }
 
-  /** Returns whether its time has run out. */
+  /** Runs due queries until `end`. Returns whether that time has run out. */
   #runSlice(index: number, end: number): boolean {
     for (const [query, cause] of this.#due) {
       if (this.#running.size >= MAX_RUNNING) break;

@@ -50,7 +50,7 @@ export function watchService(
 class WatchStream {
   /** By id: the function that releases the watch. A failed watch stays until the client ends it. */
   readonly #watches = new Map<number, (() => void) | undefined>();
-  /** Encoded on demand, so that waiting results stay shared. */
+  /** By id: the latest unsent item. It is encoded on demand, so that waiting results stay shared. */
   readonly #unsent = new Map<number, () => Uint8Array>();
   #hasEnded = false;
   #failure: { readonly error: unknown } | undefined;

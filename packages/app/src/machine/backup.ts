@@ -4,7 +4,7 @@ import { NO_STATE } from '../state/stored-state.js';
 import { type Contents, writeSnapshot } from './snapshot.js';
 import { Tasks } from './tasks.js';
 
-/** A state alone names no cluster and no members. A restore replaces them anyway. */
+/** Placeholders for the cluster and the members, which a state alone does not name. A restore replaces them anyway. */
 const PLACEHOLDERS = {
   cluster: clusterId('0'.repeat(32)),
   group: DEFAULT_GROUP,
@@ -13,7 +13,7 @@ const PLACEHOLDERS = {
   configuration: { ...BLANK_CONFIGURATION, voters: [{ id: nodeId('unknown'), address: 'unknown' }] },
 };
 
-/** What is left out is empty. */
+/** The contents of a backup. A part that is left out is empty. */
 export interface BackupContents extends Partial<Contents> {
   readonly index: number;
   readonly term: number;

@@ -29,7 +29,7 @@ function unusable(): InvalidArgumentError {
   return new InvalidArgumentError('it is no backup of a declared app, or the app has shards');
 }
 
-/** The reader would search all of another app's state for the end of a line. */
+/** Refuses the state of another kind of app early. The reader would search all of it for the end of a line. */
 export async function* ofDeclaredApp(
   state: AsyncIterable<Uint8Array>,
   refusal: () => Error,

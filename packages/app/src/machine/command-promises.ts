@@ -74,12 +74,12 @@ export interface Failure {
 type OnLate = (error: unknown, kind: 'use' | 'rejection') => void;
 
 export class CommandPromises implements LateUseListener {
-  /** Set if the command has created a promise. It resolves once the microtasks have run. */
+  /** The command's failure, if any. Set if it has created a promise, and resolved once the microtasks have run. */
   outcome: Promise<Failure | undefined> | undefined;
   isWatching = false;
   /** How many of the promises have not settled. */
   pending = 0;
-  /** Called when one of them settles. */
+  /** Called when one of the command's promises settles. */
   onSettled: ((isLast: boolean) => void) | undefined;
   readonly #onLate: OnLate;
   #uncaught: Promise<unknown>[] = [];
@@ -121,7 +121,7 @@ export class CommandPromises implements LateUseListener {
     else this.#onLate(error, 'use');
   }
 
-  /** Without a handler of lol, a rejection would end the process. */
+  /** Adds a handler to each new promise, because a rejection would otherwise end the process. */
   catchRejections(): void {
     isAddingHandlers = true;
     const settle = (): void => {

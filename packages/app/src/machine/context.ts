@@ -25,7 +25,7 @@ export interface SpareKeys {
 
 export interface CommandInfo {
   readonly index: number;
-  /** Milliseconds since 1970. */
+  /** The date of the command, in milliseconds since 1970. */
   readonly now: number;
   readonly seed: string;
   /** On shards: the key of the command. */
@@ -35,7 +35,7 @@ export interface CommandInfo {
   readonly isTimer?: true | undefined;
   /** How the guard knows the call, if not by the input that the command gets. */
   readonly identity?: Pick<LimitedCall, 'input' | 'inputHash' | 'isTimer'> | undefined;
-  /** For its span and its tasks. The command must not get it, because replicas may differ in it. */
+  /** The trace for the command's span and tasks. The command must not get it, because replicas may differ in it. */
   readonly trace?: Trace | undefined;
   /** With `timer`: see `Meta.inputKeys`. */
   readonly hasInputKeys?: boolean | undefined;
@@ -45,7 +45,7 @@ export interface CommandInfo {
   readonly ordering?: boolean | undefined;
   /** The most expired results that the command may delete, if its entry has to list them. */
   readonly maxExpired?: number | undefined;
-  /** Only at the leader of a log of changes. Without it, an expired idempotency key counts as deleted. */
+  /** How expired idempotency keys are kept, only at the leader of a log of changes. If unset, they count as deleted. */
   readonly spareKeys?: SpareKeys | undefined;
 }
 
@@ -58,7 +58,7 @@ export class CommandScope {
   readonly #commands: readonly string[];
   readonly #tasks: Tasks;
   readonly #info: CommandInfo;
-  /** By id. Undefined cancels the timer. */
+  /** The changed tasks, by id. Undefined cancels a timer. */
   #changes: Map<string, Omit<Task, 'sequence'> | undefined> | undefined;
   /** From the first savepoint on: what undoes each change. */
   #undo: (() => void)[] | undefined;
@@ -134,7 +134,7 @@ export class CommandScope {
     if (this.#hasEnded) throw lateUse('the context was used after its command had ended', this.#lateUseListener);
   }
 
-  /** SHA-256 in counter mode, so that one number or id does not reveal another. */
+  /** Random bytes from SHA-256 in counter mode, so that one number or id does not reveal another. */
   #random(length: number): Buffer {
     this.#checkOpen();
     if (this.#randomBytes === undefined || this.#randomBytes.length < length) {

@@ -50,12 +50,12 @@ export interface RecordedTransaction extends StateTransaction {
 export interface DatabaseEvaluation {
   /** Whether another command may follow. */
   readonly isOpen: boolean;
-  /** If the transaction's `end` throws `UnavailableError`, the command must run again in a later evaluation. */
+  /** Begins a command. If the transaction's `end` throws `UnavailableError`, run it again in a later evaluation. */
   begin(...call: Parameters<Engine['begin']>): RecordedTransaction;
   /** Undoes all changes. */
   end(): void;
   /**
-   * After `end`: opens it again, with the changes of commands that are not applied yet. It throws as `begin` does.
+   * Reopens the evaluation after `end`, with the changes of commands not yet applied. It throws as `begin` does.
    * @param inFlight their results of `RecordedTransaction.recorded`, in order.
    * @returns false if it is better to wait until those are applied.
    */
@@ -64,9 +64,9 @@ export interface DatabaseEvaluation {
 
 /** The source of a database's time and random functions. */
 export interface Environment {
-  /** Milliseconds since 1970. */
+  /** The date that statements see, in milliseconds since 1970. */
   readonly now: number;
-  /** Undefined in a query, whose random numbers need not repeat. */
+  /** The seed of random numbers. Undefined in a query, whose random numbers need not repeat. */
   readonly seed?: string;
   readonly index?: number;
   /** See `Evaluated.seedIndex`. Default: `index`. */
@@ -94,13 +94,13 @@ export interface RunningQuery {
 export interface QueryLimits {
   /** Starts the limit for the worker thread. */
   ofThread(): ThreadLimit | undefined;
-  /** Call it in the microtask that settles the promise of a statement. */
+  /** Starts the limit for callbacks. Call it in the microtask that settles the promise of a statement. */
   ofCallbacks(): void;
 }
 
 export interface MigrationStep {
   readonly app: DeclaredApp;
-  /** See `DatabaseDeclaration.changesSince`. They run before `run`. */
+  /** The SQL steps from `DatabaseDeclaration.changesSince`, which run before `run`. */
   readonly changes?: readonly SqlStep[] | undefined;
   readonly run: (database: unknown) => void;
 }
@@ -149,7 +149,7 @@ export interface Engine {
    * @throws {StorageFailedError | CorruptionError} for a failure of this node, and whatever a step throws.
    */
   migrate(steps: readonly MigrationStep[], environment: Environment, isTrial: boolean): void;
-  /** Undefined if the database cannot be written now. The leader asks again in a later turn. */
+  /** Begins an evaluation. Undefined if the database cannot be written now: the leader tries again in a later turn. */
   beginEvaluation(): DatabaseEvaluation | undefined;
   /**
    * Within `apply`: repeats the writes of a command, without the app's code.
@@ -157,7 +157,7 @@ export interface Engine {
    * @returns the error that replaces the command's result if the writes cannot be committed. Nothing has changed then.
    */
   applyRecorded(recorded: unknown, name: string, environment: Environment): AppError | undefined;
-  /** Does the slow start of `recordMigrations` ahead, while commands and queries still run. Never rejects. */
+  /** Does the slow start of `recordMigrations` ahead, while commands and queries still run. It never rejects. */
   prepareMigrations(): Promise<void>;
   /**
    * Tries these migrations of the latest app, on an empty database if the machine has none. It changes nothing, and
@@ -201,7 +201,7 @@ export interface EngineOptions {
 
 /** Describes a state that is a database. */
 export interface DatabaseDeclaration extends DatabaseSchema {
-  /** Touches no file. @throws {InvalidArgumentError} */
+  /** Creates the engine of a replica, and touches no file. @throws {InvalidArgumentError} */
   createEngine(machine: EngineMachine, options: EngineOptions): Engine;
   /** An app with the database of `app`, whose only command is `SQL_COMMAND`. */
   operatorApp(app: DeclaredApp): DeclaredApp;
@@ -222,12 +222,12 @@ export interface ReportOptions extends Pick<EngineOptions, 'sqlite'> {
 export interface CopyOptions extends Pick<EngineOptions, 'sqlite'> {
   /** A database, which does not change. */
   readonly file: string;
-  /** For temporary files. The caller deletes it. */
+  /** A folder for temporary files. The caller deletes it. */
   readonly folder: string;
 }
 
 export interface ImportOptions extends CopyOptions {
-  /** Set if the database is only a part of `file`. */
+  /** Reads the bytes of the database. Set if that is only a part of `file`. */
   readonly database?: (() => AsyncIterable<Uint8Array>) | undefined;
   /** What to do with the tasks of an export, or a backup whose timers, effects and idempotency keys replace them. */
   readonly tasks?: TaskChoice | (() => AsyncIterable<Uint8Array>) | undefined;

@@ -19,7 +19,7 @@ import { MAX_LAST_ERROR } from './tasks.js';
 
 /** Milliseconds after which a timer fires again if its entry allows no ordering key. */
 const ORDERING_DELAY = 5_000;
-/** The most after `mustWait`. A refusal may take an operator to end, and many timers may wait. */
+/** The longest delay of a timer after `mustWait`. A refusal may take an operator to end, and many timers may wait. */
 const REFUSAL_DELAY = 60_000;
 
 export const NO_RESPONSE = new Uint8Array();
@@ -146,7 +146,7 @@ function run(target: Target, commands: Commands, name: string, input: string, in
   return result.response;
 }
 
-/** An entry that another version has prepared has no effect, and the leader writes it again. */
+/** Fires a timer. An entry that another version has prepared has no effect, and the leader writes it again. */
 function fire(
   target: Target,
   commands: Commands,

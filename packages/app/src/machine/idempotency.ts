@@ -114,7 +114,7 @@ function tooManyKeys(problem: string, advice: string, { spareKeys }: CommandInfo
   return new AppError('TOO_MANY_KEYS', `the idempotency keys ${problem}: retry when some ${when}, or ${advice}`);
 }
 
-/** Call it before the command commits. @throws {AppError} `INVALID_VALUE` */
+/** Checks that an idempotency key can store a result. Call it before the commit. @throws {AppError} `INVALID_VALUE` */
 export function checkStorable(result: string, command: string): void {
   const bytes = Buffer.byteLength(result);
   if (bytes > MAX_RESULT_BYTES)
@@ -123,7 +123,7 @@ export function checkStorable(result: string, command: string): void {
     );
 }
 
-/** An unexpected failure has changed nothing, so its retry may run once the bug is fixed. */
+/** Stores a key's outcome. An unexpected failure has changed nothing, so its retry may run once the bug is fixed. */
 export function storeOutcome(
   { meta, tasks }: Contents,
   keyed: Idempotency,

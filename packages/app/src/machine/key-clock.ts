@@ -3,9 +3,9 @@
 import { type Entry, MAX_CLOCK_SKEW } from './messages.js';
 
 export interface KeyClock {
-  /** Milliseconds. It begins at the date of the state, so the keys from before keep their remaining time. */
+  /** The clock's value in milliseconds. It begins at the state's date, so earlier keys keep their remaining time. */
   readonly time: number;
-  /** The log time at which it had that value. If that is unknown, the clock stands until the next one. */
+  /** The log time at which the clock had that value. If that is unknown, the clock stands until the next one. */
   readonly logTime?: number | undefined;
 }
 
@@ -31,7 +31,7 @@ export function keyClockAt(clocks: Clocks, logTime: number | undefined): KeyCloc
   return -elapsed <= MAX_CLOCK_SKEW ? keyClock : { time: keyClock.time, logTime };
 }
 
-/** @param clocks those before the entry. Either date may be ahead, so a new clock begins at the earlier one. */
+/** @param clocks the clocks before the entry. Either date may be ahead, so a new clock begins at the earlier one. */
 export function keyClockAfter(clocks: Clocks, entry: Entry): KeyClock | undefined {
   if (entry.logTime !== undefined)
     return keyClockAt({ keyClock: clocks.keyClock, now: Math.min(clocks.now, entry.now) }, entry.logTime);

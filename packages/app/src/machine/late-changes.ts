@@ -13,7 +13,7 @@ import { afterMicrotasks } from './command-promises.js';
 const MAX_BYTES = 16 * 1024 * 1024;
 
 export class LateChanges {
-  /** The oldest come first. Each has the function that reports its change. */
+  /** The kept values, oldest first, each with the function that reports its change. */
   readonly #kept = new Map<HeldValues, () => void>();
   /** Whether to drop each of the values after its next comparison. Many promises may settle at once. */
   readonly #due = new Map<HeldValues, boolean>();

@@ -11,7 +11,7 @@ import type { Contents } from './snapshot.js';
 import { MAX_BYTES_OF_SHARD_KEY } from './stored-results.js';
 import { MAX_TASK_BYTES } from './task-bytes.js';
 
-/** A command that would exceed a size is refused, so the state stops a little below it. */
+/** The part of a limit that counts as full. A command that would exceed it is refused, so the state stops below it. */
 const FULL_FRACTION = 0.99;
 
 const FINER_KEYS = 'use more shard keys';
@@ -36,7 +36,7 @@ interface UsageOptions {
   readonly shardKeyRows: Usage | undefined;
 }
 
-/** It reads only counters, and the idempotency keys that have expired since the last call. */
+/** The usage of each limit. It reads only counters, and the idempotency keys that have expired since the last call. */
 export function limitsOf({ meta, state, tasks }: Contents, options: UsageOptions): NonNullable<AppReport['limits']> {
   const { date, idempotency: { maxBytes = DEFAULT_MAX_BYTES } = {}, shardKeyRows } = options;
   const keys = tasks.results.unexpiredAt(keyTime(meta) + Math.max(0, date - meta.now));
@@ -61,11 +61,11 @@ export interface LimitStatus extends Usage {
   readonly name: LimitName | 'memory';
   /** The kind of its problem. */
   readonly kind: 'memory' | 'limit';
-  /** Set from 80% on. It quotes no shard key, and no exact use, because a node logs each new text of a problem. */
+  /** The warning from 80% on. It has no shard key and no exact use, because a node logs each new text of a problem. */
   readonly problem: string | undefined;
 }
 
-/** @param report that of this node, because a newer build may have further limits. */
+/** @param report this node's own report, because a newer build may have further limits. */
 export function limitStatuses({ memory, limits = {} }: AppReport): LimitStatus[] {
   const statuses = (Object.entries(limits) as [LimitName, Usage][]).map(
     ([name, usage]): LimitStatus => ({ ...usage, name, kind: 'limit', problem: limitProblem(name, usage) }),

@@ -7,7 +7,7 @@ import type { Contents } from './snapshot.js';
 /** The error code of a command that would grow a state beyond its limit. */
 export const MEMORY_FULL = 'MEMORY_FULL';
 
-/** For the code, the caches and the calls in progress. */
+/** The heap that is reserved for the code, the caches and the calls in progress. */
 const PROCESS_BYTES = 48 * 1024 * 1024;
 /** A migration holds the old rows, the new rows and their text for the log. The fourth part is for garbage. */
 const COPIES = 4;
@@ -26,7 +26,7 @@ export function heapBytesFor(stateBytes: number): number {
   return PROCESS_BYTES + (COPIES * stateBytes) / WARNING_FRACTION;
 }
 
-/** An estimate. It takes constant time for each table. */
+/** Estimates the heap bytes of a state. It takes constant time for each table. */
 export function heapBytesOfState({ fields, tables }: Contents['state']): number {
   let bytes = FIELD_BYTES * fields.length;
   for (const tree of tables.values()) bytes += tree.heapBytes;
@@ -37,12 +37,12 @@ export function memoryUsedBy({ state, tasks }: Contents): number {
   return heapBytesOfState(state) + tasks.heapBytes;
 }
 
-/** Without the expired idempotency keys, which commands delete when memory gets scarce. */
+/** The memory in use without the expired idempotency keys, which commands delete when memory gets scarce. */
 export function memoryNeededBy(contents: Contents): number {
   return memoryUsedBy(contents) - contents.tasks.results.expiredAt(keyTime(contents.meta)).heapBytes;
 }
 
-/** It has no exact use, because a node logs each new text of a problem. */
+/** The warning about the memory limit. It has no exact use, because a node logs each new text of a problem. */
 export function memoryProblem({ used, limit, isFull }: Usage): string | undefined {
   if (used < WARNING_FRACTION * limit) return undefined;
   if (isFull) return memoryText('has reached', limit, 'commands that grow it are refused');

@@ -52,14 +52,14 @@ export interface Meta {
   readonly now: number;
   /** The sequence number of the last task. */
   readonly sequence: number;
-  /** If set, idempotency keys expire by it, store no unexpected failure, and accept a JSON copy of their input. */
+  /** If set, idempotency keys expire by this clock, store no unexpected failure, and accept a JSON copy of an input. */
   readonly keyClock?: KeyClock | undefined;
 
   // Only a log of changes has the fields below.
 
   /** The term and index of the last entry that has changed the state. Changes apply only if they name it. */
   readonly base?: string | undefined;
-  /** Those that have run, in that order. */
+  /** The migrations that have run, in that order. */
   readonly migrations?: readonly MigrationRecord[] | undefined;
   /** The build whose migration has begun and not ended, and how often in a row that has happened. */
   readonly attempts?: { readonly build: string; readonly count: number } | undefined;
@@ -173,7 +173,7 @@ function* lines(section: number | string, groups: Iterable<readonly string[]>): 
   if (length > 0) yield line(items);
 }
 
-/** The fields have a fixed order, whichever entries made the task. */
+/** The JSON text of each record. A task's fields have a fixed order, whichever entries made it. */
 function* taskTexts(tasks: Iterable<TaskRecord>): Generator<[string]> {
   for (const task of tasks) yield [JSON.stringify(isTask(task) ? storedFields(task) : task)];
 }
@@ -183,7 +183,7 @@ function storedFields(task: Task): Task {
   return Object.assign(comparedFields(task), { since, lastError, reached, build, trace });
 }
 
-/** A line is valid until the next is requested. A buffer for each line would cause many full garbage collections. */
+/** Each yielded line is valid until the next is requested. A buffer for each would cause many full collections. */
 async function* splitLines(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   let buffer = Buffer.alloc(0);
   let length = 0;
@@ -250,7 +250,7 @@ export async function readSnapshot(
   return { meta, state, tasks, classSnapshot };
 }
 
-/** Undefined for the snapshot of another kind of app. It reads only the first line. */
+/** Reads the metadata from the first line only. Undefined for the snapshot of another kind of app. */
 export async function metaOfSnapshot(pieces: AsyncIterable<Uint8Array>): Promise<Meta | undefined> {
   for await (const bytes of splitLines(pieces))
     return isMessage(bytes) ? decodeMessage<Header>(bytes).header : undefined;

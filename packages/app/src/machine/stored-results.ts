@@ -29,7 +29,7 @@ export const MAX_BYTES_OF_SHARD_KEY = 256 * 1024;
 /** An upper bound for the size of a result in a move's piece, excluding `key`, `error` and `text`. */
 const HEAD_BYTES = 120;
 
-/** Equal on all replicas. */
+/** The bytes that a result counts for, which are equal on all replicas. */
 function bytesOf({ key, error, text }: StoredResult): number {
   const outcome = error === undefined ? Buffer.byteLength(text) : error.length + MAX_STORED_ERROR;
   return HEAD_BYTES + Buffer.byteLength(JSON.stringify(key)) + outcome;
@@ -61,7 +61,7 @@ export class ResultIndex {
     this.#heapBytesOf = heapBytesOf;
   }
 
-  /** It takes constant time. The copy is for evaluating commands, so it has no `largestShardKey`. */
+  /** Copies the index in constant time. The copy is for evaluating commands, so it has no `largestShardKey`. */
   clone(): ResultIndex {
     const copy = new ResultIndex(this.#heapBytesOf);
     copy.bytes = this.bytes;
@@ -92,7 +92,7 @@ export class ResultIndex {
     return { bytes: this.bytes - this.#unexpired.bytes, heapBytes: this.#heapBytes - this.#unexpired.heapBytes };
   }
 
-  /** It reads only the results that expire between `time` and that of the last call. */
+  /** Updates the unexpired sizes. It reads only the results that expire between `time` and that of the last call. */
   advanceTo(time: number): void {
     if (time === this.#unexpired.time) return;
     const unexpired = this.#unexpired;

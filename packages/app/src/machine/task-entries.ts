@@ -83,7 +83,7 @@ export function retry(tasks: Tasks, id: string, info: CommandInfo): AppError | u
   return undefined;
 }
 
-/** A task that is due may be running, and its result must still match its date. */
+/** Makes a waiting task due now. One that is due already may be running, and its result must still match its date. */
 export function runNow(tasks: Tasks, { id, due }: Extract<Operation, { type: 'runNow' }>, info: CommandInfo): void {
   const task = tasks.get(info.key ?? '', id);
   if (task?.due === due && task.error === undefined && due > info.now)

@@ -16,8 +16,8 @@ export function byDueDate(a: TaskPosition, b: TaskPosition): number {
 const MAX_SEQUENCE_DATE = 8e12;
 
 /**
- * @param date that of an ordered effect, and otherwise 0. Its number is at least that date in microseconds, so that a
- * restored cluster repeats none.
+ * @param date the date of an ordered effect, and otherwise 0. Its number is at least that date in microseconds, so that
+ * a restored cluster repeats none.
  */
 export function nextSequence(last: number, date: number): number {
   return Math.max(last + 1, Math.floor(Math.min(date, MAX_SEQUENCE_DATE) * 1_000));

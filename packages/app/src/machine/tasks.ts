@@ -18,9 +18,9 @@ export interface Task {
   readonly kind: 'timer' | 'effect' | 'cron';
   /** The name of the command, effect or job. */
   readonly name: string;
-  /** Encoded by the codec. For a cron job: the scheduled date of the run. */
+  /** The input, encoded by the codec. For a cron job: the scheduled date of the run. */
   readonly input: string;
-  /** Milliseconds since 1970: when it runs next, or when it failed. */
+  /** Milliseconds since 1970: when the task runs next, or when it failed. */
   readonly due: number;
   /** Orders tasks with the same due date by their creation. */
   readonly sequence: number;
@@ -30,7 +30,7 @@ export interface Task {
   readonly starts?: number | undefined;
   /** Only for the recurring task of a cron job: its pattern and time zone. */
   readonly schedule?: string | undefined;
-  /** Set only after the final attempt has failed. */
+  /** The error, only after the final attempt has failed. */
   readonly error?: string | undefined;
   /** Only for an effect: it waits for all earlier effects with the same `key` and ordering key. */
   readonly orderingKey?: string | undefined;
@@ -39,7 +39,7 @@ export interface Task {
 
   /** The date at which the delay until `due` began. Undefined if `due` is a fixed date, or has no delay. */
   readonly since?: number | undefined;
-  /** The parent of its spans. */
+  /** The parent of the task's spans. */
   readonly trace?: Trace | undefined;
   /** What is known of the last failed attempt, beyond `error`. */
   readonly lastError?: string | undefined;
@@ -117,12 +117,12 @@ function hashOf(task: TaskRecord): number {
   return hashEncoded(input, hashText(others.join()));
 }
 
-/** The object of a record, its short strings, and its share of the trees. */
+/** Heap bytes for the object of a record, its short strings, and its share of the trees. */
 const RECORD_BYTES = 520;
-/** An ordering key may have a tree of its own. */
+/** Heap bytes for an ordering key, which may have a tree of its own. */
 const ORDERING_BYTES = 600;
 
-/** An estimate. Fragments do not count, because the limit leaves space for a migration. */
+/** Estimates the heap bytes of a record. Fragments do not count, because the limit leaves space for a migration. */
 export function heapBytesOfRecord(record: TaskRecord | Omit<Task, 'sequence'> | undefined): number {
   if (record === undefined || record.kind === 'fragment') return 0;
   const head = RECORD_BYTES + 2 * record.key.length;
@@ -161,20 +161,20 @@ function listName(queue: string, { kind, name }: Task): string {
 
 /** The tasks of an app, and the results of its idempotency keys: part of its replicated state. */
 export class Tasks {
-  /** By the encoded tuple of key and id. */
+  /** All records, by the encoded tuple of key and id. */
   readonly byId: Tree<string, TaskRecord>;
   readonly results: ResultIndex;
-  /** By shard key. */
+  /** The `NewerKey` records, by shard key. */
   readonly newerKeys = new Map<string, NewerKey>();
   /** On shards: the bytes of the tasks of each shard key. */
   readonly bytesByKey = new KeySizes(MAX_TASK_BYTES);
-  /** Grows with each change on this node. */
+  /** A counter that grows with each change on this node. */
   changes = 0;
-  /** Depends only on the current tasks, not on their history. */
+  /** A digest that depends only on the current tasks, not on their history. */
   digest = 0;
-  /** An estimate. */
+  /** The estimated heap bytes of all records. */
   heapBytes: number;
-  /** If set, it gets the former value of each task that changes, by its key in `byId`. */
+  /** If set, this map gets the former value of each task that changes, by its key in `byId`. */
   journal: Map<string, TaskRecord | undefined> | undefined;
   /** The latest `delayStart` of all tasks that this node has queued. */
   latestStart = -Infinity;
@@ -200,7 +200,7 @@ export class Tasks {
     return isTask(record) ? record : undefined;
   }
 
-  /** By key and id. */
+  /** The tasks, ordered by key and id. */
   *values(): Generator<Task, void, undefined> {
     for (const record of this.byId.values()) if (isTask(record)) yield record;
   }

@@ -91,7 +91,7 @@ export class CallLog implements Commands {
     return this.#class?.app;
   }
 
-  /** Call before the machine takes the state of a snapshot. @throws {AppError} `WRONG_CODE` */
+  /** Installs any class data. Call before the machine takes the state of a snapshot. @throws {AppError} `WRONG_CODE` */
   async install(meta: Meta, classData: StoredSnapshot | undefined): Promise<void> {
     const hosted = meta.manifest === undefined ? this.#classHost : undefined;
     if (hosted === undefined && classData !== undefined) throw wrongCode(CLASS_DATA);
@@ -102,7 +102,7 @@ export class CallLog implements Commands {
     this.#migration = this.lastPause = undefined;
   }
 
-  /** The state is a database, so no class app is in force. */
+  /** Continues from a stored database, with which no class app is in force. */
   resume(): void {
     this.#class = undefined;
   }
@@ -212,7 +212,7 @@ export class CallLog implements Commands {
     );
   }
 
-  /** A state without declared fields is a dictionary or has only tables, and would gain nothing. */
+  /** Whether to split the fields. A state that declares none is a dictionary or has only tables, and gains nothing. */
   get wantsSplit(): boolean {
     const { isSplit, length } = this.#machine.state.fields;
     return !isSplit && length > SPLIT_LENGTH && this.#machine.meta.manifest?.fields.every(isTablePath) === false;
@@ -267,7 +267,7 @@ export class CallLog implements Commands {
     this.#migration = undefined;
   }
 
-  /** A late or repeated entry has no effect. */
+  /** Applies an `upgrade` entry. A late or repeated one has no effect. */
   #upgrade({ target, removes, migrations }: Extract<Entry, { type: 'upgrade' }>): void {
     const { manifest, pausedFor, unused = [] } = this.#machine.meta;
     if (manifest?.version === target.version) {

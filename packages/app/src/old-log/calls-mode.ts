@@ -78,7 +78,7 @@ export class CallsMode implements Mode {
     return { init: latest.manifest, state: this.#initialState, plansInputKeys: true };
   }
 
-  /** A migration that has read the tasks would have to begin again. */
+  /** A `settle` entry waits during a migration that has read the tasks, which would otherwise have to begin again. */
   delays({ type }: Operation): boolean {
     return type === 'settle' && this.#deps.machine.calls.migratesTasks;
   }
@@ -112,8 +112,8 @@ export class CallsMode implements Mode {
   }
 
   /**
-   * Checks once per start. A replay may pass through older source hashes, so only an entry from after the start
-   * counts.
+   * Warns once per start if the code differs from the recorded source. A replay may pass through older source hashes,
+   * so only an entry from after the start counts.
    */
   #warnOfOtherSource(): void {
     const { machine, log, startedAt } = this.#deps;

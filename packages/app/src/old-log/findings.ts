@@ -4,7 +4,7 @@ import { errorMessage } from '../errors.js';
 
 /** A call that has exceeded a limit of a log of changes. */
 export interface Finding {
-  /** `size` is that of a command's changes, in bytes. The others are those of `TimeLimits`, in milliseconds. */
+  /** The exceeded limit: the `size` of a command's changes in bytes, or one of `TimeLimits` in milliseconds. */
   readonly limit: 'command' | 'query' | 'worker' | 'size';
   readonly name: string;
   /** The `sourceHash` of the function. */
@@ -12,7 +12,7 @@ export interface Finding {
   readonly value: number;
 }
 
-/** In the folder of the app. Each line is a `Finding`. A crash may cut the last one. */
+/** The file of findings, in the folder of the app. Each line is a `Finding`. A crash may cut the last one. */
 const FILE = 'exceeded-limits.jsonl';
 
 function keyOf({ limit, name, source }: Finding): string {

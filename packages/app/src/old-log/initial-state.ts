@@ -6,7 +6,7 @@ import { Fields } from '../state/fields.js';
 import { type StoredState, storeState } from '../state/stored-state.js';
 import { newRowTree, textsOf } from '../state/tree.js';
 
-/** In characters. Each call before the first applied entry carries the state. A larger one gets a snapshot instead. */
+/** Characters of a state that each call before the first applied entry may carry. A larger one gets a snapshot. */
 const MAX_LENGTH = 64 * 1024;
 
 export function encodeInitialState(app: DeclaredApp): InitialState | null {

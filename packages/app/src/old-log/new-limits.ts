@@ -25,10 +25,10 @@ import { type Finding, Findings } from './findings.js';
 export interface NewLimitsDeps {
   readonly machine: ReplicatedState;
   readonly log: (line: string) => void;
-  /** Those of the node. Without them the clock is virtual, and no time is measured. */
+  /** The incidents of the node. Without them the clock is virtual, and no time is measured. */
   readonly incidents: Incidents | undefined;
   readonly maxPayloadBytes: () => number;
-  /** Of this node's own heap, for all its groups. */
+  /** The usage of this node's own heap, for all its groups. */
   readonly memory: () => Pick<Usage, 'used' | 'limit'>;
 }
 
@@ -43,7 +43,7 @@ const MIB = 1024 * 1024;
 /** A node logs each new text, so the advice for a growing state changes only in such steps. */
 const HEAP_STEP = 256 * MIB;
 
-/** The groups of a host run the same functions, and share a folder. */
+/** The findings of each node. The groups of a host share them, as they run the same functions in one folder. */
 const findingsOfNodes = new WeakMap<Incidents, Findings>();
 
 function findingsOf({ incidents, log }: NewLimitsDeps): Findings {
@@ -52,10 +52,9 @@ function findingsOf({ incidents, log }: NewLimitsDeps): Findings {
   return findings;
 }
 
-/** In milliseconds. Older versions of Node know only that of all threads. */
+/** This thread's processor time in milliseconds. */
 function processorTime(): number {
-  const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
-  const { user, system } = threadCpuUsage?.call(process) ?? process.cpuUsage();
+  const { user, system } = process.threadCpuUsage();
   return (user + system) / 1_000;
 }
 
@@ -70,7 +69,7 @@ export class NewLimits implements CallMeter {
     this.#findings = findingsOf(deps);
   }
 
-  /** Each says what to set. It quotes no data. */
+  /** The exceeded limits that keep the switch waiting. Each text says what to set, and quotes no data. */
   obstacles(): string[] {
     const { app } = this.#deps.machine.code;
     const isEdited = ({ limit, name, source }: Finding): boolean =>
@@ -91,7 +90,7 @@ export class NewLimits implements CallMeter {
     return limit === 'size' ? maxChangesBytes(maxPayloadBytes()) : machine.code.timeLimits[limit];
   }
 
-  /** A limit that the program has set is in force already. */
+  /** Whether the switch would lower this limit. One that the program has set is in force already. */
   #isNew(limit: Exclude<Finding['limit'], 'size'>): boolean {
     const { machine, incidents } = this.#deps;
     return incidents !== undefined && machine.latest.timeLimits[limit] > machine.code.timeLimits[limit];
@@ -158,7 +157,7 @@ function maxLength(before: StoredState, { fields = before.fields, tables }: Stat
   return length;
 }
 
-/** The advice leaves some space, because the next call may need a little more. */
+/** Describes a finding. Its advice leaves a margin, because the next call may need a little more. */
 function describe({ limit, name, value }: Finding, present: number): string {
   if (limit === 'size') {
     const needed = Math.min(Math.ceil((1.25 * value + RESERVED_BYTES) / MIB) * MIB, MAX_ENTRY_BYTES);

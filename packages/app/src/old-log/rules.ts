@@ -47,7 +47,7 @@ export function rulesOfCalls(
     const what = `${changed.join(', ')}${cause === undefined ? '' : `, because ${cause}`}`;
     throw wrongCode(`the state of version ${version} of ${name} has changed in ${what}. ${UNCHANGED_FIRST}`);
   }
-  // Those of a database are part of its schema.
+  // The migrations of a database are part of its schema.
   const [added] = hasDatabase(latest.app) ? [] : migrations;
   if (added !== undefined) throw wrongCode(`this code adds the migration ${added.name} to ${name}. ${UNCHANGED_FIRST}`);
   return rules;

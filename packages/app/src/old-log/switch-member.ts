@@ -29,7 +29,7 @@ const BACKOFF = { min: 1_000, max: 60_000 };
 /** The maximum number of log lines about obstacles. */
 const MAX_LINES = 100;
 
-/** By log function, which the groups of a host may share: the obstacles that it has got. */
+/** By log function, which the groups of a host may share: the obstacles that were logged to it. */
 const logged = new WeakMap<object, Set<string>>();
 
 export class SwitchMember {
@@ -63,7 +63,7 @@ export class SwitchMember {
     return this.#host?.logStatus?.().snapshotIndex ?? Infinity;
   }
 
-  /** See edited-commands.ts. A database has stored the results of its calls at once. */
+  /** The warning about replayed, edited commands: see edited-commands.ts. A database stores results at once. */
   get needsReplay(): string | undefined {
     const { machine } = this.#deps;
     const edited = this.#isPending && !machine.usesEngine ? editedInReplay(machine, this.#snapshotIndex) : [];
@@ -101,7 +101,7 @@ export class SwitchMember {
     return [...byReason(reasons), ...(isMigrated ? [] : [`the migration to version ${version}`])];
   }
 
-  /** In any mode. */
+  /** The switch's part of the report for operators, in any mode. */
   report(): Pick<AppReport, 'switchProblem'> {
     const switchProblem = this.#problem();
     return switchProblem === undefined ? {} : { switchProblem };
@@ -128,7 +128,7 @@ export class SwitchMember {
     );
   }
 
-  /** A state without a manifest may yet prove to have a log of calls. */
+  /** Measures calls while a switch may follow. A state without a manifest may yet prove to have a log of calls. */
   #setMeter(): void {
     const { code, meta, runner } = this.#deps.machine;
     runner.meter = code.keepsCalls === true || meta.manifest?.replicate === 'changes' ? undefined : this.#limits;
@@ -164,7 +164,7 @@ export class SwitchMember {
     };
   }
 
-  /** Never rejects. */
+  /** Saves this member's backup for 0.4.0. It records a failure, and never rejects. */
   async #saveBackup({ clock, signal }: AppHost, logSwitch: LogSwitch, from: number): Promise<void> {
     const { machine, log } = this.#deps;
     if (this.#isSaving || clock.now() < (this.#backupFailure?.retryAt ?? -Infinity)) return;

@@ -9,7 +9,7 @@ export interface SwitchRequest {
   readonly pause?: number | undefined;
 }
 
-/** Each member's `Description` has it too. */
+/** How ready a member is for the switch. Its `Description` has these fields too. */
 export type Readiness = Pick<Description, 'version' | 'endsCalls' | 'obstacles' | 'backupProblem'>;
 
 export interface SwitchResponse extends Readiness {
@@ -17,9 +17,9 @@ export interface SwitchResponse extends Readiness {
   readonly hasBackupFailed?: boolean;
   /** See `ComparisonStatus`. */
   readonly hasAlarm?: boolean;
-  /** Whether its database has yet to be compared in full. */
+  /** Whether the member's database has yet to be compared in full. */
   readonly needsScan?: boolean;
-  /** Absent until the member has applied the pause, and has compared the rows that earlier commands wrote. */
+  /** The digest at the pause, once the member has applied that and compared the rows that earlier commands wrote. */
   readonly digest?: string | undefined;
 }
 
@@ -27,7 +27,7 @@ export function encodeSwitchMessage(message: SwitchRequest | SwitchResponse): Ui
   return Buffer.from(JSON.stringify(message));
 }
 
-/** Undefined for the description of another kind of app, which has a format of its own. */
+/** Decodes a message. Undefined for the description of another kind of app, which has a format of its own. */
 export function decodeSwitchMessage<T extends SwitchRequest | SwitchResponse>(bytes: Uint8Array): T | undefined {
   try {
     return { ...(JSON.parse(textOf(bytes)) as T) };
@@ -36,7 +36,7 @@ export function decodeSwitchMessage<T extends SwitchRequest | SwitchResponse>(by
   }
 }
 
-/** What keeps a member from the switch, apart from its backup. @param version that of the log of calls. */
+/** What keeps a member from the switch, apart from its backup. @param version the version of the log of calls. */
 export function reasonsOf(member: Readiness | undefined, version: number): readonly string[] {
   if (member === undefined) return ['does not respond, or serves no declared app: start, repair or upgrade it'];
   if (member.endsCalls !== true) return ['runs a release before 0.5.0: upgrade it'];

@@ -30,7 +30,7 @@ const POLL_INTERVAL = { waiting: 500, saving: 100, paused: 10 };
 const SCAN_INTERVAL = 30_000;
 /** Milliseconds for which a pause waits for the digests. It grows with each failure, because a member may lag. */
 const PAUSE_TIMEOUT = { min: 2_000, max: 16_000 };
-/** Milliseconds after a pause that has failed. */
+/** Milliseconds before another attempt, after a pause that has failed. */
 const BACKOFF = { min: 2_000, max: 600_000 };
 
 /** By the signal of a leader term: its pauses that have failed. */
@@ -76,7 +76,7 @@ async function requestIfReady(
   return signal.aborted || !machine.calls.mayEnd ? undefined : members;
 }
 
-/** Does all that needs no pause. Resolves with false as soon as a member is not ready. */
+/** Does all steps of the switch that need no pause. Resolves with false as soon as a member is not ready. */
 async function prepareMembers(leader: Leader, logSwitch: LogSwitch): Promise<boolean> {
   const { machine, host, signal } = leader;
   if ((await requestIfReady(leader, logSwitch, {})) === undefined) return false;

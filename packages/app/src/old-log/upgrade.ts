@@ -27,9 +27,9 @@ export interface Leader extends GroupLeader {
 
 /** On shards: what the map of shards says of the end of the log of calls. */
 export interface ServiceVersion {
-  /** No group migrates beyond it. 0 until this host has read the map, and Infinity while the map has no version. */
+  /** The version beyond which no group migrates. 0 until this host has read the map, Infinity while that has none. */
   readonly version: number;
-  /** Whether it never changes, so that the groups which have reached it end their logs of calls. */
+  /** Whether the version never changes, so that the groups which have reached it end their logs of calls. */
   readonly isFinal: boolean;
 }
 
@@ -56,7 +56,7 @@ interface Trial {
  * the leader its term. The pause is in the log, and each node remembers its trial, so a later leader can end it.
  */
 export class Upgrader {
-  /** Set if the group is a shard of a service. */
+  /** The version of the service, if the group is one of its shards. */
   service: (() => ServiceVersion) | undefined;
   #trial: Trial | undefined;
   /** The code of a class app cannot read a pause in the log. So its migration is tried before the pause too. */
@@ -68,7 +68,7 @@ export class Upgrader {
     return this.#classFailure?.error;
   }
 
-  /** Resolves when the log of calls has ended, or the term has ended. */
+  /** Upgrades the log of calls, and ends it. Resolves when that log or the term has ended. */
   async run(leader: Leader): Promise<void> {
     const { machine, host, log, signal } = leader;
     const target = machine.latest.manifest;
@@ -154,7 +154,7 @@ export class Upgrader {
       log(`version ${target.version} of ${target.name} is in force`);
   }
 
-  /** Undefined if the term has ended before the trial began, or the pause before its end. */
+  /** Tries the migration. Undefined if the term has ended before the trial began, or the pause before its end. */
   async #runTrial(leader: Leader): Promise<Trial | undefined> {
     const { machine, host } = leader;
     if (this.#trial !== undefined && this.#trial.pause === machine.meta.pause?.index) return this.#trial;
@@ -216,7 +216,7 @@ export function warnOfOtherMigration(inForce: Manifest, code: Version, log: (lin
     );
 }
 
-/** Resolves with undefined as soon as the pause has ended, or the group has stopped. */
+/** Runs `work` in time slices. Resolves with undefined as soon as the pause has ended, or the group has stopped. */
 async function inSlices<T>(
   { machine, host }: Pick<Leader, 'machine' | 'host'>,
   work: Stepwise<T>,

@@ -1,4 +1,4 @@
-/** 53 bits, seven at a time. */
+/** A varint has up to 53 bits, seven in each byte. */
 const MAX_VARINT_BYTES = 8;
 
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -38,12 +38,12 @@ export class ByteReader {
     return this.#bytes[this.#offset++] as number;
   }
 
-  /** 32 bits, little endian. */
+  /** Reads an unsigned integer of 32 bits, little endian. */
   uint32(): number {
     return this.byte() + this.byte() * 0x100 + this.byte() * 0x1_0000 + this.byte() * 0x100_0000;
   }
 
-  /** Base 128, as in Protocol Buffers, up to 2^53 - 1. */
+  /** Reads an integer in base 128, as in Protocol Buffers, up to 2^53 - 1. */
   varint(): number {
     const first = this.byte();
     return first < 0x80 ? first : this.#longVarint(first);
@@ -66,7 +66,7 @@ export class ByteReader {
     return this.fail('a number is not in its form');
   }
 
-  /** Returns a view, not a copy. */
+  /** Returns the next `length` bytes as a view, not a copy. */
   raw(length: number): Uint8Array {
     const start = this.#offset;
     return this.#bytes.subarray(start, start + this.skip(length));
@@ -84,7 +84,7 @@ export class ByteReader {
     return length;
   }
 
-  /** Returns a copy. */
+  /** Reads a length, and returns a copy of that many bytes. */
   bytes(): Uint8Array {
     return new Uint8Array(this.raw(this.varint()));
   }

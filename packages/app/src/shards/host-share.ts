@@ -3,11 +3,11 @@ import type { SharedHost } from '../changes/shared-host.js';
 import type { Workers } from '../host/workers.js';
 
 interface Host extends Omit<SharedHost, 'otherBytes'> {
-  /** The sum of the shares. */
+  /** The heap bytes of all groups of the host. */
   bytes: number;
 }
 
-/** All groups of a host have the same workers. */
+/** Each host by its workers, which all its groups share. */
 const hosts = new WeakMap<Workers, Host>();
 
 /** One group's share of the heap of its host, and of the turns to migrate. */

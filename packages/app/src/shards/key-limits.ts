@@ -23,7 +23,7 @@ export class RowSizes {
   /** The result of the last `check`. Its command may still fail for another reason. */
   #checked: readonly [key: string, bytes: number] = ['', 0];
 
-  /** Of the keys that commands have tried to grow on this node since `clear`. */
+  /** The largest of the keys that commands have tried to grow on this node since `clear`. */
   get largest(): Usage {
     return sizeUsage(this.#sizes.largest, MAX_ROW_BYTES);
   }
@@ -67,7 +67,7 @@ export function migratedTaskBytes(draft: TaskDraft, key: string): number {
     .reduce((sum, task) => sum + taskBytes(task), 0);
 }
 
-/** A command that replaced a table would delete the rows of all other keys. */
+/** The error for a command that sets a field. Replacing a table would delete the rows of all other keys. */
 export function changedField(field: string): AppError {
   return invalidValue(`a command has set or deleted state.${field}: on shards, it can only change the rows of tables`);
 }

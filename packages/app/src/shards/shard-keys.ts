@@ -39,7 +39,7 @@ export function* shardKeysIn(
   }
 }
 
-/** Undefined for a row that no call can use on shards. */
+/** The shard key of a row. Undefined for a row that no call can use on shards. */
 export function shardKeyOf(key: Key): string | undefined {
   const first = typeof key === 'object' ? key[0] : key;
   return typeof first === 'string' ? first : undefined;

@@ -59,11 +59,11 @@ export class ValueCheck {
   readonly #path: (string | number)[] = [];
   #owners: Owners | undefined;
   readonly #limit: string;
-  /** Only the values of a state get it. For others, a command of a log of calls may have caught and stored the text. */
+  /** Advice only for values of a state. For others, a command of a log of calls may have caught and stored the text. */
   readonly #symbolAdvice: string;
   /** The characters that each encoding needs at least. */
   #minLength = 0;
-  /** Those of all strings. JSON needs them, but devalue stores equal strings once. */
+  /** The characters of all strings. JSON needs them, but devalue stores equal strings once. */
   #stringLength = 0;
   /** The strings from the one on with which `#stringLength` has exceeded the limit. */
   #laterStrings: Set<string> | undefined;
@@ -183,7 +183,7 @@ export class ValueCheck {
     }
     for (const key of Object.getOwnPropertyNames(object)) {
       const property = Object.getOwnPropertyDescriptor(object, key) as PropertyDescriptor;
-      // Two quotes, a colon and a value.
+      // A property takes at least two quotes, a colon and a value.
       this.#checkLength((this.#minLength += key.length + 4));
       if (property.enumerable === true && key !== '__proto__' && this.#visitJsonPrimitive(property.value)) continue;
       this.#path.push(key);
@@ -202,7 +202,7 @@ export class ValueCheck {
     const last = keys.at(-1);
     if (last !== undefined && !(String(Number(last) >>> 0) === last && Number(last) < array.length))
       this.#refuse(`is an array with the property ${JSON.stringify(last)}, which cannot be stored`);
-    // A value and a comma.
+    // An item takes at least a value and a comma.
     this.#checkLength((this.#minLength += 2 * keys.length));
     const isDense = keys.length === array.length;
     if (!isDense) this.#hasOthers = true;

@@ -4,7 +4,7 @@ export const SCHEMA_FIELD = 'the SQL schema ';
 /** A named migration, as the replicated state records it. */
 export interface MigrationRecord {
   readonly name: string;
-  /** Only for SQL: changes with its statements, but not with comments or white space. */
+  /** Only for SQL: a checksum that changes with the statements, but not with comments or white space. */
   readonly checksum?: string | undefined;
   /** Only in memory: the fields that `state()` has lost since the migration before. Older builds still declare them. */
   readonly removed?: readonly string[] | undefined;
@@ -18,7 +18,7 @@ export interface SqlStep {
 
 /** The part of a `DatabaseDeclaration` that `defineApp` uses. */
 export interface DatabaseSchema {
-  /** Changes with the schema. */
+  /** A hash that changes with the schema. */
   readonly fingerprint: string;
   /** The parts of the schema, in the order in which a new cluster runs them. */
   readonly migrations: readonly MigrationRecord[];

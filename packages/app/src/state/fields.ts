@@ -73,7 +73,7 @@ export class Fields {
   readonly parts: readonly Part[];
   readonly isSplit: boolean;
   readonly digest: number = 0;
-  /** In characters. */
+  /** The length of all parts, in characters. */
   readonly length: number = 0;
 
   constructor(names: readonly string[], parts: readonly Part[], isSplit: boolean) {

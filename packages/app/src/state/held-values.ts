@@ -44,7 +44,7 @@ export class HeldValues {
     return state !== undefined && differs(state, before);
   }
 
-  /** Lets go of the state object, which keeps old versions of whole tables alive. Call it once. */
+  /** Holds the state object only weakly, because it keeps old versions of whole tables alive. Call it once. */
   weakenState(): void {
     const [state, contents] = this.#contents.entries().next().value as [object, readonly unknown[]];
     this.#contents.delete(state);

@@ -34,14 +34,14 @@ const rowName = (table: string, key: string): string => `state.${table}.get(${JS
  * interrupt any change.
  */
 export class Rows {
-  /** Increases whenever the keys may change. */
+  /** A counter that increases whenever the keys may change. */
   version = 0;
   /** The field of a stored table. */
   readonly #name: string;
   readonly #stored: RowTree;
   /** The stored tree, or the command's copy of it. */
   #tree: RowTree;
-  /** Undefined for a table that the app has created, which is not part of a stored state. */
+  /** The call's access rights. Undefined for a table that the app has created, which is not part of a stored state. */
   readonly #access: Access | undefined;
   readonly #decoded = new Map<string, unknown>();
   /** Keys that were set and may not be in the tree yet. Most commands never scan, and so avoid that lookup. */

@@ -32,7 +32,7 @@ const OBJECT_GUARD: ProxyHandler<object> = {
   ownKeys: refuseObjectUse,
 };
 
-/** Its constructor returns a proxy, which then gets the private fields of the subclass. */
+/** A base class whose constructor returns a proxy, which then gets the private fields of the subclass. */
 // eslint-disable-next-line @typescript-eslint/no-extraneous-class -- Only a base class can replace `this`.
 class Guarded {
   constructor() {
@@ -55,7 +55,7 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
 
   static {
     getRows = (table) => table.#rows;
-    // Defined outside the class, so that the published types do not depend on Node's types.
+    // The inspect method is defined outside the class, so that the published types do not depend on Node's types.
     Object.defineProperty(Table.prototype, inspect.custom, {
       value(this: Table<Key>, _depth: number, options: InspectOptions) {
         // With `showProxy`, as for `%o`, Node passes the target of the proxy.
@@ -135,7 +135,7 @@ export class Table<K extends Key = string, V = unknown> extends Guarded implemen
     return this.entries();
   }
 
-  /** For `console.log`, which would show an empty object. */
+  /** The table's text for `console.log`, which would otherwise show an empty object. */
   #inspect(options: InspectOptions): string {
     const rows = this.#rows.isListable ? [...this.entries({ limit: SHOWN_ROWS + 1 })] : undefined;
     if (rows === undefined) return 'Table { <rows of a shard, or of a call that has ended> }';

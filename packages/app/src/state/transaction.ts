@@ -189,7 +189,7 @@ export class Transaction {
       delete this.state['toJSON'];
   }
 
-  /** Changes that are not committed are dropped. */
+  /** Ends the transaction, and drops the changes that are not committed. */
   end(lateUseListener?: LateUseListener): void {
     this.#access.lateUseListener = lateUseListener;
     this.#access.mode = 'ended';
@@ -197,7 +197,7 @@ export class Transaction {
   }
 }
 
-/** V8 has no fast path for a literal with a computed key. */
+/** Creates the proxy's target by assignment, because V8 has no fast path for a literal with a computed key. */
 function newTarget(): FieldValues {
   const target: Record<string | symbol, unknown> = {};
   target[INSPECT] = showLazyState;

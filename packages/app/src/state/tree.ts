@@ -51,11 +51,11 @@ type RowChanged = (key: string, old: string | undefined, text: string | undefine
 
 /** Encoded rows by encoded key. */
 export interface RowTree extends Tree<string, Row> {
-  /** Depends only on the current rows, not on their history. */
+  /** A digest that depends only on the current rows, not on their history. */
   readonly digest: number;
   /** Like `digest`, but sensitive to the order of properties in a row. */
   readonly keyOrder: number;
-  /** An estimate. */
+  /** The estimated heap bytes of the rows. */
   readonly heapBytes: number;
   clone(): RowTree;
   /** Like `set` or `delete`, for a caller that has the present row. */
@@ -71,7 +71,7 @@ export interface RowTree extends Tree<string, Row> {
   adopt(other: RowTree): void;
 }
 
-/** The other methods of `Tree` that change it call `set`. */
+/** A tree that keeps the digests of its rows. The other methods of `Tree` that change it call `set`. */
 class DigestedTree extends interopDefault(btree)<string, Row> {
   digest = 0;
   keyOrder = 0;

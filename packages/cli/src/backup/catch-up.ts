@@ -1,5 +1,5 @@
-// A backup from a named node has all writes that were acknowledged before it began, or fails. The node cannot vouch
-// for that itself: it may be cut off, removed or deposed. So a leader first commits an entry, which follows all
+// A backup from a named node has all writes that were acknowledged before it began, or fails. The node cannot ensure
+// that by itself: it may be cut off, removed or deposed. So a leader first commits an entry, which follows all
 // acknowledged writes, and the backup must include that entry.
 import { RaftClient } from '@lolraft/raft-client';
 import { type NodeStatus, RaftError, systemClock, UnavailableError } from '@lolraft/raft-core';
@@ -9,7 +9,7 @@ import type { Connection } from '../client/connection.js';
 const POLL_MS = 50;
 
 interface CatchUpOptions {
-  /** Milliseconds for a node that follows a leader. One without a leader gets the timeout of the connection. */
+  /** Milliseconds that a node with a leader has to catch up. A node without one gets the timeout of the connection. */
   readonly timeout: number;
   readonly signal: AbortSignal;
 }
@@ -43,7 +43,7 @@ export async function catchUp(connection: Connection, node: string, options: Cat
   }
 }
 
-/** A session is the one entry that can be written without knowing the app. */
+/** Commits an entry and returns its index. A session is the one entry that can be written without knowing the app. */
 async function commitEntry(client: RaftClient, signal: AbortSignal): Promise<number> {
   const { session, index } = await client.operateSession('open', 0, { signal });
   await client.operateSession('close', session, { signal });

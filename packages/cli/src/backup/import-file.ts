@@ -9,7 +9,7 @@ import {
 import type { AppBackup, ImportedBackup } from './app-backup.js';
 import { withFileError, readFile } from './read-file.js';
 
-/** A placeholder, since an imported state has no Raft log. A restore replaces the cluster and the members. */
+/** A placeholder header, since an imported state has no Raft log. A restore replaces the cluster and the members. */
 const HEADER: ResourceHeader = {
   cluster: clusterId('0'.repeat(32)),
   group: DEFAULT_GROUP,
@@ -21,7 +21,7 @@ const HEADER: ResourceHeader = {
 };
 
 /**
- * @returns undefined if the file is a lol snapshot, or is not a regular file.
+ * Imports a backup in another format. @returns undefined if the file is a lol snapshot, or is not a regular file.
  * @throws {CorruptionError} if it is neither a lol snapshot nor a backup that the app can import.
  * @throws {LocalFileError | RaftError}
  */
@@ -32,7 +32,7 @@ export async function importFile(
 ): Promise<ImportedBackup | undefined> {
   // A pipe can be read only once.
   if (!(await withFileError(`${file} cannot be read`, stat(file))).isFile()) return undefined;
-  // Our own format comes first, because a value in a snapshot may look like the other one.
+  // The snapshot format is tried first, because a value in a snapshot may look like a format that the app imports.
   const problem = await problemAsSnapshot(file);
   if (problem === undefined) return undefined;
   const imported = await backup?.import?.(file, hasShards);

@@ -1,5 +1,5 @@
-// A copy is whole, or the command fails. So one group's snapshot passes for the backup of a cluster only if that has no
-// other group.
+// A backup is complete, or the command fails. So one group's snapshot counts as the backup of a cluster only if the
+// cluster has no other group.
 import type { RaftClient } from '@lolraft/raft-client';
 import { groupsText } from '@lolraft/raft-client/internal';
 import { InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
@@ -7,7 +7,7 @@ import type { Connection } from '../client/connection.js';
 import { findAllGroups } from '../client/find-groups.js';
 import type { GroupSource, NodeFlags } from './saving.js';
 
-/** The same source, which fails before its first part if the cluster has other groups. */
+/** Wraps a source so that it fails before its first part if the cluster has other groups. */
 export function asOnlyGroup(source: GroupSource, { group, endpoints }: Connection, flags: NodeFlags): GroupSource {
   const { client, node } = source;
   return {
@@ -33,7 +33,10 @@ export function asOnlyGroup(source: GroupSource, { group, endpoints }: Connectio
   };
 }
 
-/** A listing needs metrics, and leaves out a node that fails. The status has a count, except in older builds. */
+/**
+ * Describes the cluster's other groups, if any. A listing needs metrics, and leaves out a node that fails, so this
+ * falls back to the group count in the status, which older builds lack.
+ */
 async function otherGroups(
   client: RaftClient,
   node: string,

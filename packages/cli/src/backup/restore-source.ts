@@ -7,7 +7,7 @@ import { readFile } from './read-file.js';
 
 export { RESTORE_GAP };
 
-/** Leaves enough safe integers for later log indexes. */
+/** The highest first index of a restored log. It leaves enough safe integers for later log indexes. */
 export const MAX_RESTORE_INDEX = 2 ** 52;
 
 /**
@@ -35,7 +35,7 @@ interface SourceOptions {
 /** Like `restoreSource`, but first lets the app read the backup. @throws {RaftError} */
 export async function verifiedSource(file: string, options: SourceOptions): Promise<RestoreSource> {
   const { backup, hasShards } = options;
-  // Commands that run no node load this module too.
+  // The import is lazy, because commands that run no node load this module too.
   const { verifyBackup } = await import('@lolraft/node/internal');
   const isSnapshot = (await importFile(file, backup, hasShards)) === undefined;
   if (isSnapshot) await verifyBackup(file, (snapshot) => backup?.read(snapshot.read()));

@@ -40,7 +40,10 @@ export interface GroupSource {
   readonly read: SnapshotCollector;
 }
 
-/** Unless `stale` is set, the snapshot has all writes that were acknowledged before `read`. @throws {RaftError} */
+/**
+ * Chooses the node to save from. Unless `stale` is set, its snapshot has all writes acknowledged before `read`.
+ * @throws {RaftError}
+ */
 export async function groupSource(client: RaftClient, connection: Connection, flags: NodeFlags): Promise<GroupSource> {
   const node = await nodeOf(client, flags);
   async function* caughtUp(options: SnapshotCollectorOptions): AsyncGenerator<SnapshotPart, void, undefined> {
@@ -65,7 +68,7 @@ export function progress(received: number, size: number): void {
 /** The default `--timeout` of operations whose duration grows with the size of the store. */
 export const WAIT_MS = 600_000;
 
-/** The most milliseconds to wait for a node to get its first state. One without a majority never gets any. */
+/** The most milliseconds to wait for a node to get its first state. Without a majority, it never gets one. */
 const START_TIME_MS = 30_000;
 const POLL_MS = 200;
 

@@ -14,7 +14,7 @@ export interface SavedFile {
   readonly file: string;
   readonly index: number;
   readonly size: number;
-  /** With `main`. Undefined for the snapshot of one group, and for shards. */
+  /** The number of groups, including `main`. Undefined for the snapshot of one group, and for shards. */
   readonly groups?: number;
 }
 
@@ -64,7 +64,7 @@ export async function writeAtomically<T>(
   const target = await resolveLinks(file);
   const name = `.${path.basename(target)}.${randomBytes(6).toString('hex')}.partial`;
   const temporary = path.join(path.dirname(target), name);
-  // Owner-only, because the file contains all data of the store.
+  // The file is owner-only, because it contains all data of the store.
   await withFileError(`${file} cannot be written`, writeFile(temporary, '', { flag: 'wx', mode: 0o600 }));
   try {
     const result = await write(temporary);
@@ -95,7 +95,7 @@ async function sendParts(
   }
   try {
     const { header, groups } = await verifyAnyBackup(sent(), readState);
-    // Assigned by the generator, which the compiler cannot see.
+    // The generator assigns `last`, which the compiler cannot see.
     const { index, size } = checkComplete(last, received);
     checkIndex(header, index);
     return { index, size, ...countGroups(groups) };

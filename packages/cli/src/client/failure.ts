@@ -25,7 +25,7 @@ export function isUserFacing(error: unknown): error is UserFacingError {
   );
 }
 
-/** Keeps the lines of a message. The indent prevents users' text from passing for a line of the program. */
+/** Indents the further lines of a message, so that users' text cannot be mistaken for a line of the program. */
 function indented(message: string): string {
   return message.split('\n').map(printable).join('\n  ');
 }

@@ -37,7 +37,7 @@ async function groupsInRefusal(client: RaftClient, node: string): Promise<string
 type Listing = Record<keyof FoundGroups, (readonly [group: string, node: string])[]>;
 
 async function groupsAt(client: RaftClient, node: string): Promise<Listing | RaftError> {
-  // Most commands never need it.
+  // The metrics client is imported lazily, because most commands never need it.
   const { readMetrics } = await import('@lolraft/raft-metrics/client');
   try {
     const sample = await readMetrics(client, { node, prefixes: Object.values(METRICS), timeout: SURVEY_TIMEOUT_MS });

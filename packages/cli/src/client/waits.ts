@@ -49,7 +49,7 @@ async function reportUntilAborted(
     await sleep(pause, undefined, { signal }).catch(() => undefined);
     if (signal.aborted) return;
     const reason = waitingFor(await survey(abortableClient, endpoints));
-    // A function call, because TypeScript assumes that `aborted` cannot change during the await.
+    // This check is a function call, because TypeScript assumes that `aborted` cannot change during the await.
     if (isAborted(signal)) return;
     if (reason !== undefined && reason !== lastReason) report(`waits: ${reason}`);
     lastReason = reason;

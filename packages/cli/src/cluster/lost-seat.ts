@@ -11,7 +11,7 @@ const RETRY_TIMEOUT_MS = 5_000;
 const RETRY_DELAY_MS = 200;
 
 export interface LostSeatOptions {
-  /** The node whose seat it is. */
+  /** The node whose seat is checked. */
   readonly id: string;
   readonly group: string;
   /** The addresses of some other members. */
@@ -40,7 +40,10 @@ export async function checkSeatIsLost({ id, group, endpoints, tls }: LostSeatOpt
   throw unsafe(`another ${id} runs`);
 }
 
-/** Undefined if the original responds. It keeps its seat even if it stops a moment later. */
+/**
+ * Makes one attempt of `checkSeatIsLost`. Returns undefined if the original node responds, which keeps its seat even
+ * if it stops a moment later.
+ */
 async function checkOnce(client: RaftClient, id: string): Promise<string[] | undefined> {
   const { members } = (await client.status(undefined, CALL)).membership;
   // An empty directory would join as replica 0, which is not this member.

@@ -92,7 +92,7 @@ function joining<S extends Settings>(settings: S, { join }: Plan): S {
   return { ...settings, join, members: [], clusterId: undefined, initial: 'existing', autoRenew: true };
 }
 
-/** Undefined if the folder has no valid plan. */
+/** Reads the plan in a folder. Returns undefined if the folder has no valid plan. */
 async function readPlan(folder: string): Promise<Plan | undefined> {
   const isList = (value: unknown): value is string[] =>
     Array.isArray(value) && value.every((each) => typeof each === 'string');
@@ -133,7 +133,7 @@ async function targetOf(directory: string): Promise<string> {
   return link === undefined ? path.join(parent, path.basename(absolute)) : targetOf(path.resolve(parent, link));
 }
 
-/** An empty directory would lack the links and mounts in this one, so the node would write to another disk. */
+/** Refuses a directory with links or mounts. An empty one would lack them, so the node would write to another disk. */
 async function checkOneDisk(directory: string): Promise<void> {
   const { dev } = await lstat(directory);
   for (const name of await readdir(directory)) {

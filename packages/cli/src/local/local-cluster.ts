@@ -172,10 +172,11 @@ export class LocalCluster {
     // A directory may have been converted since it was made.
     const storage = plan.storage === 'memory' || !existsSync(dataDir) ? ['--storage', plan.storage] : [];
     const http = this.#http[this.#nodes.indexOf(node)];
+    const httpMembers = this.#http.map((address, i) => `${plan.nodes[i]?.id}=http://${address}`).join(',');
     const args = [
       ...['--id', id, '--members', members, ...storage],
       ...['--data-dir', dataDir, '--cluster-name', 'local', '--cluster-token', plan.token],
-      ...(http === undefined ? [] : ['--http-listen', http, '--status-page', 'true']),
+      ...(http === undefined ? [] : ['--http-listen', http, '--http-members', httpMembers, '--status-page', 'true']),
       ...(this.app.flags?.(this.#nodes.indexOf(node)) ?? []),
     ];
     const process = await NodeProcess.start(this.app.program, args, node.logFile);

@@ -30,7 +30,7 @@ interface AttachDeps {
 
 /**
  * Gives the app the node's HTTP server, certificates and access policy.
- * @returns The function that undoes that.
+ * @returns The function that detaches the app.
  */
 export async function attachApp(app: Composition, host: RaftHost, deps: AttachDeps): Promise<() => Promise<void>> {
   const { settings, ports, appPorts, security, credential, monitoring, log } = deps;
@@ -63,7 +63,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
   const appHttp: AppHttp | undefined = http && {
     mount: (routes) => http.mount(servesApi ? routes : routes.map(withheld)),
     authorize(role, caller) {
-      // Against DNS rebinding. With TLS the browser checks the name, and with a policy the page has no token.
+      // This prevents DNS rebinding. With TLS the browser checks the name, and with a policy the page has no token.
       if (settings.httpTls === 'off' && !hasPolicy() && isAtForeignName(caller.headers, ownNames))
         throw new PermissionDeniedError(FOREIGN_NAME);
       return authorizeApi(role, caller);

@@ -11,7 +11,7 @@ import type { Setting, SettingAlias, Settings } from '../settings/settings.js';
 export interface NodeApp<Own extends object = object> {
   /** Name of the command, such as `kvs`. It is also the default name of a cluster. */
   readonly name: string;
-  /** Prefix of its environment variables, such as `KVS`. */
+  /** Prefix of the app's environment variables, such as `KVS`. */
   readonly variables: string;
   /** Text for the help of `serve`, such as `a replicated key-value server`. */
   readonly what: string;
@@ -60,7 +60,7 @@ export interface AppPorts {
    * a `required` one prevents the start. Default: `optional`.
    */
   readonly httpApi?: 'off' | 'optional' | 'required';
-  /** The URLs at which the members serve that API. */
+  /** The URLs at which the members serve the HTTP API. */
   readonly httpMembers?: ReadonlyMap<string, string> | undefined;
   /** A server of the app, which has the certificates of `portFiles`, or else those of the node. */
   readonly own?: { readonly name: string; readonly listen: string; readonly advertise: string | undefined } | undefined;
@@ -99,7 +99,7 @@ export interface AppSecurity {
    */
   authorize(role: AccessRole, caller: HttpCaller): string | undefined;
   /**
-   * @internal A part of `authorize`, for an app that has its own users.
+   * @internal The revocation check of `authorize`, for an app that has its own users.
    * @throws {UnauthenticatedError} if the certificate is that of a node which has been removed since.
    */
   readonly checkRevocation?: (certificate: HttpCaller['certificate']) => void;
@@ -107,9 +107,9 @@ export interface AppSecurity {
   readonly credential?: string | undefined;
   /** @internal Makes the node report if this token, with which the app calls the cluster, is not valid. */
   readonly checkOwnCalls?: (credential: string | undefined) => void;
-  /** @internal The same for the app's own port, if that has the certificate of `NodeApp.portFiles`. */
+  /** @internal The security of the app's own port, if that port has the certificate of `NodeApp.portFiles`. */
   readonly port?: AppSecurity | undefined;
-  /** Undefined if the node uses no TLS. */
+  /** The node's TLS options; undefined if the node uses no TLS. */
   readonly tls: TlsOptions | undefined;
   /** Registers a callback for reloaded certificates. */
   onTls(renew: (tls: TlsOptions) => void): void;

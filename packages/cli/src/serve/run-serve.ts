@@ -53,7 +53,7 @@ function runOnce<Own extends object>(
   });
 }
 
-/** Runs until a signal or a failure ends it; resolves with the exit code. */
+/** Runs the node until a signal or a failure ends it; resolves with the exit code. */
 async function run<Own extends object>(app: NodeApp<Own>, settings: Settings & Own): Promise<number> {
   const log = createLog({ level: settings.logLevel, node: settings.id });
   const restoreLevel = switchLevelOnSignal(log);
@@ -94,7 +94,7 @@ function handleStartFailure(name: string, error: unknown, log: Logger): number {
   return error.code === 'INVALID_ARGUMENT' ? EXIT.settings : EXIT.failed;
 }
 
-/** A removal is intentional, so the exit code is 0. */
+/** Records and reports the node's removal. A removal is intentional, so the exit code is 0. */
 function handleRemoval(name: string, settings: Settings, removed: RemovedError, log: Logger): number {
   try {
     markRemoved(settings, removed);
@@ -114,7 +114,7 @@ export async function runServe<Own extends object>(
   let settings: Settings & Own;
   try {
     settings = readSettings(app, values, environment);
-    // `serve` checks this too, but an unfinished replacement of the data directory is resumed before it.
+    // `serve` checks the ports too, but an unfinished replacement of the data directory is resumed before it.
     checkPorts(dataPortsOf(app, settings));
     if (values['checkConfig'] === true) {
       checkFiles(settings, app.portFiles?.(settings));

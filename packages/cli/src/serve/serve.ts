@@ -70,7 +70,8 @@ export async function serve<Own extends object>(
   const credential = await app.credential?.(initialSettings);
   const clients = new AnyClientTransport(security.tls);
   security.onTls((tls) => clients.reload(tls));
-  const opened = await openResources(initialSettings, ports, security, log).catch((error: unknown) => {
+  const memberUrls = app.ports?.(initialSettings).httpMembers;
+  const opened = await openResources(initialSettings, ports, memberUrls, security, log).catch((error: unknown) => {
     const advice = error instanceof StorageFormatError ? app.explainDirectory?.(initialSettings.dataDir) : undefined;
     throw advice === undefined ? error : new StorageFormatError(advice, error);
   });
@@ -144,6 +145,7 @@ export async function serve<Own extends object>(
 async function openResources(
   settings: Settings,
   ports: readonly ServedPort[],
+  memberUrls: ReadonlyMap<string, string> | undefined,
   security: NodeSecurity,
   log: Logger,
 ): Promise<Pick<RunOptions, 'monitoring' | 'storage' | 'snapshots'>> {
@@ -151,7 +153,7 @@ async function openResources(
   const { tls } = security;
   const isRestricted = hidesKeys(ports, listen);
   const metricsPage = listen === undefined ? undefined : new MetricsPage();
-  const monitoring = new Monitoring({ id, statusPage, isRestricted, metricsPage });
+  const monitoring = new Monitoring({ id, statusPage, memberUrls, isRestricted, metricsPage });
   const https = tls !== undefined && settings.httpTls !== 'off' && { tls: httpsOf(tls, settings, ports) };
   let snapshots: SnapshotStore | undefined;
   try {

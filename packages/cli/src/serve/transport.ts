@@ -39,7 +39,7 @@ export async function openTransport(
 /** Lets `signal` abort the transport's start, which may wait long for DNS. The start then throws `AbortedError`. */
 export function abortStartOn<T extends Transport>(signal: AbortSignal, transport: T): T {
   const start = transport.start.bind(transport);
-  // The host closes the transport too, and reports a failure of that.
+  // The host closes the transport too, and reports it if closing fails.
   const close = (): void => void transport.close().catch(() => undefined);
   return Object.assign(transport, {
     start: async (...args: Parameters<Transport['start']>): Promise<void> => {

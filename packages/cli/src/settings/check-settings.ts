@@ -29,7 +29,7 @@ import { defaultSnapshotLocation, parseSnapshotLocation } from './snapshot-locat
 /** `--check-config` prints the members of a joining node as an empty list. */
 const isEmptyList = (value: unknown): boolean => Array.isArray(value) && value.length === 0;
 
-/** `ws://127.0.0.1:7001,ws://...` */
+/** Parses `join`, a list like `ws://127.0.0.1:7001,ws://...`. */
 function joinOf(raw: RawSettings): string[] | undefined {
   const { join } = raw;
   if (join === undefined) return undefined;
@@ -47,7 +47,7 @@ function memberPair(member: unknown): readonly [string, unknown] {
   return fail('a member', 'like { "id": "n1", "address": "ws://127.0.0.1:7001" }', member);
 }
 
-/** `n1=ws://127.0.0.1:7001,n2=...`, or in a file an object of the same, or a list of members. */
+/** Parses `members`: `n1=ws://127.0.0.1:7001,n2=...`, or in a file an object of the same, or a list of members. */
 function membersOf(raw: RawSettings): MemberOption[] {
   const { members } = raw;
   if (members === undefined && raw['clusterId'] !== undefined) return [];
@@ -123,7 +123,7 @@ export function checkSettings<Own extends object>(app: NodeApp<Own>, raw: RawSet
     throw new InvalidArgumentError(
       'clusterId does not go with join: its members say which cluster it is. Remove one of the two',
     );
-  // The data directory records each of them as a line.
+  // The data directory records the cluster's name and token as one line each.
   for (const key of ['clusterName', 'clusterToken'])
     if (String(raw[key]).trim().includes('\n')) fail(key, 'one line of text', raw[key]);
   const dataDir = pathOf(raw, 'dataDir') ?? `data/${id}`;

@@ -2,7 +2,7 @@ import type { StorageName } from '@lolraft/data-directory/names';
 import type { MemberOption } from '@lolraft/raft-core';
 import type { LogLevel } from '@lolraft/node/pino';
 
-/** `server` uses the node's certificate. `mutual` also requires a client certificate. */
+/** The modes of `httpTls`: `server` uses the node's certificate, and `mutual` also requires a client certificate. */
 export const HTTP_TLS = ['off', 'server', 'mutual'] as const;
 
 /** The validated `serve` settings that all apps share. */
@@ -15,7 +15,7 @@ export interface Settings {
   readonly members: readonly MemberOption[];
   /** Member addresses of a running cluster to join; undefined if the node bootstraps one. */
   readonly join: readonly string[] | undefined;
-  /** How long to wait for one of those members to respond, in milliseconds. */
+  /** How long to wait for one of the members in `join` to respond, in milliseconds. */
   readonly joinTimeout: number;
   readonly clusterName: string;
   readonly clusterToken: string;
@@ -31,7 +31,7 @@ export interface Settings {
   /** See `HostOptions.autoRenew`. Default: true. */
   readonly autoRenew?: boolean;
   readonly groups: readonly string[];
-  /** Undefined means the storage of the existing data directory, or the default for a new one. */
+  /** The kind of storage. Undefined means that of the existing data directory, or the default for a new one. */
   readonly storage: StorageName | 'memory' | undefined;
   readonly heartbeatInterval: number;
   readonly electionTimeoutMin: number;
@@ -60,7 +60,7 @@ export interface Settings {
   readonly restore: string | undefined;
   /** The first log index of the restored cluster. Default: `RESTORE_GAP` above the snapshot's index. */
   readonly restoreIndex: number | undefined;
-  /** If `restore` is an archive: see `RestoreOptions`. */
+  /** The options of a restore from an archive: see `RestoreOptions`. */
   readonly restoreAt?: string | undefined;
   readonly restoreBefore?: number | undefined;
   readonly restoreCluster?: string | undefined;

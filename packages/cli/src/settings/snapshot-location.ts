@@ -9,7 +9,7 @@ export type SnapshotLocation =
   | { readonly type: 'dir'; readonly path: string }
   | { readonly type: 's3'; readonly bucket: string; readonly prefix: string };
 
-/** `none`, `dir:PATH` or `s3://BUCKET/PREFIX`. @throws {InvalidArgumentError} */
+/** Parses a snapshot location: `none`, `dir:PATH` or `s3://BUCKET/PREFIX`. @throws {InvalidArgumentError} */
 export function parseSnapshotLocation(text: string): SnapshotLocation {
   if (text === 'none') return { type: 'none' };
   const expected = 'none, dir:PATH or s3://BUCKET/PREFIX';
@@ -22,7 +22,7 @@ export function parseSnapshotLocation(text: string): SnapshotLocation {
   return { type: 's3', bucket, prefix: query === undefined ? prefix : `${prefix}?${query}` };
 }
 
-/** A folder in the data directory, or `none` with memory storage. */
+/** The default location of snapshots: a folder in the data directory, or `none` with memory storage. */
 export function defaultSnapshotLocation(storage: Settings['storage'], dataDir: string): string {
   return storage === 'memory' ? 'none' : `dir:${path.join(dataDir, 'snapshots')}`;
 }

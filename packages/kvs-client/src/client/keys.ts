@@ -1,6 +1,6 @@
 import { INLINE_BYTES } from '@lolraft/proto-kit/internal';
 import { InvalidArgumentError } from '@lolraft/raft-core';
-import { copyBytes } from '@lolraft/raft-core/internal';
+import { checkedBytes, copyBytes } from '@lolraft/raft-core/internal';
 import { MAX_KEY_BYTES } from '../model/limits.js';
 import type { KeyRange } from '../model/requests.js';
 
@@ -10,7 +10,8 @@ export type Bytes = Uint8Array | string;
 const encoder = new TextEncoder();
 
 export function toBytes(value: Bytes): Uint8Array {
-  return typeof value === 'string' ? (shortAscii(value) ?? encoder.encode(value)) : value;
+  if (typeof value === 'string') return shortAscii(value) ?? encoder.encode(value);
+  return checkedBytes(value, 'a key or value that is no string');
 }
 
 /**
@@ -57,8 +58,14 @@ export function nextKey(key: Uint8Array): Uint8Array | undefined {
 /** A key range: a prefix, an interval from `from` (inclusive) to `to` (exclusive), or all keys. */
 export type Range = { readonly prefix: Bytes } | { readonly from: Bytes; readonly to?: Bytes } | 'all';
 
+function checkRange(range: Range): void {
+  if (range !== 'all' && !('prefix' in Object(range) || 'from' in Object(range)))
+    throw new InvalidArgumentError("a range must be { prefix }, { from, to } or 'all'; to watch one key, pass { key }");
+}
+
 /** A deep copy, so that the caller may reuse its buffers. */
 export function copyRange(range: Range): Range {
+  checkRange(range);
   if (range === 'all') return range;
   if ('prefix' in range) return { prefix: copyOf(range.prefix) };
   return { from: copyOf(range.from), ...(range.to === undefined ? undefined : { to: copyOf(range.to) }) };
@@ -68,22 +75,24 @@ export function copyKeyRange({ key, rangeEnd }: KeyRange): KeyRange {
   return { key: copyBytes(key), rangeEnd: copyBytes(rangeEnd) };
 }
 
-function copyOf(value: Bytes): Bytes {
-  return typeof value === 'string' ? value : copyBytes(value);
+/** The same key or value, in memory that the caller cannot change. */
+export function copyOf(value: Bytes): Bytes {
+  return typeof value === 'string' ? value : copyBytes(toBytes(value));
 }
 
 const NO_END = new Uint8Array(0);
-/** No key is before a single zero byte. */
+/** The range of all keys: no key is before a single zero byte. */
 export const EVERYTHING: KeyRange = { key: TO_THE_END, rangeEnd: TO_THE_END };
-/** No key is between a key and itself. */
+/** An empty range: no key is between a key and itself. */
 export const NOTHING: KeyRange = { key: Uint8Array.of(1), rangeEnd: Uint8Array.of(1) };
 
 export function singleKey(key: Bytes): KeyRange {
   return { key: toBytes(key), rangeEnd: NO_END };
 }
 
-/** @throws {InvalidArgumentError} if it ends before every key. */
+/** @throws {InvalidArgumentError} if the range ends before every key. */
 export function rangeOf(range: Range): KeyRange {
+  checkRange(range);
   if (range === 'all') return EVERYTHING;
   if ('prefix' in range) {
     const key = toBytes(range.prefix);

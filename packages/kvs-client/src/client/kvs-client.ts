@@ -25,7 +25,7 @@ import type { OperationResult, StatsResult } from '../model/responses.js';
 import { findTxnExcess } from '../model/txn-bounds.js';
 import { type Bytes, copyKeyRange, copyRange, type Range, rangeOf, singleKey, toBytes } from './keys.js';
 import { Leases } from './leases.js';
-import { compareKey, deleteKey, deleteKeys, getKey, putKey } from './operations.js';
+import { checkTxnBytes, compareKey, deleteKey, deleteKeys, getKey, putKey } from './operations.js';
 import { resultOf } from './result-of.js';
 import { countKeys, type GetOptions, type RangeOptions, readPages } from './range-pages.js';
 import { StoreCalls } from './store-calls.js';
@@ -233,6 +233,7 @@ export class KvsClient implements AsyncDisposable {
       const txn = { type: 'txn', compare, success, failure } as const;
       const excess = findTxnExcess(txn);
       if (excess !== undefined) throw new InvalidArgumentError(excess);
+      checkTxnBytes(txn);
       this.#change(txn, options, readTxn, resolve, reject);
     });
   }
@@ -286,7 +287,7 @@ export class KvsClient implements AsyncDisposable {
     return this.raft.watchStatus(endpoint, options);
   }
 
-  /** The leases that this client holds, its watches and its mirrors end with it. */
+  /** Closes the client. The leases that it holds, its watches and its mirrors end with it. */
   async close(): Promise<void> {
     this.#closed.abort(new ClosedError('the client'));
     this.#router.closeWatches();
@@ -305,8 +306,9 @@ function targetOf(expected: Expectation): Compare['target'] {
   return { field: 'modRevision', number: expected.modRevision };
 }
 
-function putOf(key: Bytes, value: Bytes, { prevKv, lease, keepLease = false }: PutOptions): PutRequest {
-  if (lease === undefined && !keepLease) return putKey(key, value, prevKv);
+function putOf(key: Bytes, value: Bytes, { prevKv = false, lease, keepLease = false }: PutOptions): PutRequest {
+  // The request is encoded at once, so it needs none of the copies of `putKey`.
+  if (lease === undefined && !keepLease) return { type: 'put', key: toBytes(key), value: toBytes(value), prevKv };
   return putKey(key, value, prevKv, {
     ...(lease !== undefined && { lease: typeof lease === 'number' ? lease : lease.id }),
     ...(keepLease && { keepLease }),

@@ -8,7 +8,7 @@ export interface Lease extends AsyncDisposable {
   readonly id: number;
   /** The time to live without a renewal, in milliseconds. */
   readonly ttl: number;
-  /** Whether it is still alive, by the clock of this client. */
+  /** Whether the lease is still alive, by the clock of this client. */
   readonly isAlive: boolean;
   /**
    * Aborts when the lease has ended, or may have: with a `ClosedError` if you revoked it, else with a

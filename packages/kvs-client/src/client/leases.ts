@@ -24,7 +24,7 @@ const CLOSE_TIMEOUT = 2_000;
 const REVOKE_CONCURRENCY = 128;
 
 export interface GrantOptions extends WriteOptions {
-  /** A positive integer. Default: a random one. */
+  /** The id of the lease, a positive integer. Default: a random one. */
   readonly id?: number;
 }
 

@@ -26,16 +26,16 @@ export interface ListedKeys {
    * its keys from `kvs`.
    */
   readonly revision: number;
-  /** In order. As `KvsClient.range`, they come page by page. */
+  /** The keys, in order. As with `KvsClient.range`, they come page by page. */
   readonly kvs: AsyncGenerator<KeyValue, void, undefined>;
   readonly changes: Watch;
 }
 
 /** The size of a shard, and of its history. */
 export interface ShardStats extends Omit<StatsResult, 'type'> {
-  /** Its keys. */
+  /** The shard's range of keys. */
   readonly range: KeyRange;
-  /** Comparable only with other revisions of the same keys. */
+  /** The shard's revision. It is comparable only with other revisions of the same keys. */
   readonly revision: number;
 }
 

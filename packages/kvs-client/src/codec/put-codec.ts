@@ -15,7 +15,7 @@ const EMPTY = new Uint8Array(0);
 // 08 <revision> 1a 00
 const REVISION = 0x08;
 const RESPONSE_PUT = 0x1a;
-/** Enough for a revision, which has 53 bits. */
+/** The longest varint of a revision, which has 53 bits. */
 const MAX_VARINT_BYTES = 8;
 
 /**
@@ -51,7 +51,7 @@ function readLength(bytes: Uint8Array, cursor: { at: number }): number {
   return -1;
 }
 
-/** Undefined if the field is missing, empty or truncated. */
+/** Reads a field of bytes. Returns undefined if it is missing, empty or truncated. */
 function readField(bytes: Uint8Array, cursor: { at: number }, tag: number): Uint8Array | undefined {
   if (bytes[cursor.at++] !== tag) return undefined;
   const length = readLength(bytes, cursor);

@@ -5,7 +5,7 @@ import type { Failure, FailureCode, LeaseInfo, OperationResult, Response, Result
 import { proto } from './generated.js';
 import { decodePutResponse, encodePutResponse } from './put-codec.js';
 
-/** Far more than a range page or a transaction's response has. */
+/** The limit of fields in a response: far more than a range page or a transaction's response has. */
 const MAX_FIELDS = 4_000_000;
 
 const CODES: Readonly<Record<FailureCode, proto.FailureCode>> = {

@@ -17,7 +17,7 @@ import { nameOf } from './key-name.js';
 
 /** Bounds of the backoff before a new listing. */
 const BACKOFF = { min: 20, max: 2_000 };
-/** The store cannot serve the revision of the listing any more. */
+/** The errors which mean that the store cannot serve the revision of the listing any more. */
 const REVISION_GONE: ReadonlySet<KvsErrorCode> = new Set<KvsErrorCode>(['COMPACTED', 'FUTURE_REVISION', 'MOVED']);
 
 /** The subset of `KvsClient` needed to follow keys. */
@@ -88,7 +88,7 @@ async function differenceOf(entries: ReadonlyMap<string, KeyValue>, { revision, 
   return changes;
 }
 
-/** A shard that was restored may have another value at the same revision, so the values are compared too. */
+/** Whether a key is unchanged. Values are compared too: a restored shard may have another one at the same revision. */
 function isSame(a: KeyValue, b: KeyValue): boolean {
   if (a.modRevision !== b.modRevision || a.value.length !== b.value.length) return false;
   return a.value.every((byte, i) => byte === b.value[i]);
@@ -105,7 +105,7 @@ function apply(entries: Map<string, KeyValue>, changes: readonly Change[]): Chan
   });
 }
 
-/** Copies the bytes, because a view would keep its entire message in memory. */
+/** The map's entry for a key. It copies the bytes, because a view would keep its entire message in memory. */
 function entryOf({ key, value, createRevision, modRevision, version, lease }: KeyValue): KeyValue {
   return { key: copyBytes(key), value: copyBytes(value), createRevision, modRevision, version, lease };
 }

@@ -52,7 +52,7 @@ export class Mirror implements ReadonlyMap<string, KeyValue>, AsyncDisposable {
     return mirror;
   }
 
-  /** Never rejects. */
+  /** Notifies the listeners of each update until the mirror ends, and then frees the map. Never rejects. */
   async #run(steps: AsyncIterable<readonly Change[]>): Promise<void> {
     try {
       for await (const changes of steps) {

@@ -133,7 +133,7 @@ export interface LeaseGrantRequest {
   readonly type: 'leaseGrant';
   /** A positive integer that the caller chooses. No existing lease may have it. */
   readonly id: number;
-  /** Milliseconds. */
+  /** The time to live, in milliseconds. */
   readonly ttl: number;
   /** Only for the node that serves etcd's API: the id that this API shows, in decimal. */
   readonly alias?: string;
@@ -191,6 +191,6 @@ export interface LeasesRequest extends PartRequest {
   readonly type: 'leases';
   /** Only leases with an id greater than this. */
   readonly after: number;
-  /** 0: as many as fit in a response. */
+  /** Maximum number of leases to return. 0: as many as fit in a response. */
   readonly limit: number;
 }

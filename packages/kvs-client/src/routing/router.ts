@@ -24,7 +24,7 @@ export class Router {
   /** The transport of `#raft`. */
   readonly #relay: { isEnabled: boolean };
   readonly #watches: StoreWatches;
-  /** Created on first use. */
+  /** The client of all shards, created on first use. */
   #shards: ShardClient | undefined;
   /** Addresses of nodes with a map request in flight. */
   readonly #requested = new Set<string>();
@@ -83,7 +83,7 @@ export class Router {
     this.#routing = this.sharded;
   }
 
-  /** Without a leader, the first group cannot say that other shards have the keys. Any node's map can. */
+  /** Looks for shards in any node's map, since a first group without a leader cannot say that others have the keys. */
   #bypassFirstGroup(): void {
     if (this.hasShards) this.#redirect();
     else for (const address of this.#raft.addresses) if (!this.#requested.has(address)) void this.#requestMap(address);

@@ -72,7 +72,7 @@ export class ShardRouting implements Routing {
 
   readonly read = withCallbacks<ReadOptions>(async (payload, options) => {
     const request = decodeQuery(payload);
-    // Every shard would refuse it, and the first one may have no leader.
+    // Every shard would refuse a query for the stats of the entire store, and the first one may have no leader.
     if (request.type === 'stats' && request.part === undefined) throw new AppError(NOT_ON_SHARDS, NO_COMMON_STATS);
     const shards = this.#shards();
     return gather(shards, request, options) ?? shards.read(routingKeysOf(request), payload, forwarded(options));
@@ -99,7 +99,7 @@ export class ShardRouting implements Routing {
     return response;
   }
 
-  /** The shard of the keys does not know whether their leases exist. */
+  /** Checks that the leases of a command exist, which the shard of its keys does not know. */
   #checkLeases(request: Command, options: CallerOptions | undefined): Promise<void> {
     return this.#client.calls.checkLeases(leasesOf(request), options);
   }

@@ -28,7 +28,7 @@ export class GroupWatches {
   readonly #shards: () => ShardClient;
   readonly #clock: Clock;
   readonly #entries = new Map<string, Promise<GroupStream>>();
-  /** Outlives the streams, because a restored cluster may have groups of the same names. */
+  /** The watched cluster. It outlives the streams, because a restored cluster may have groups of the same names. */
   readonly #cluster: WatchedCluster = {};
   #isClosed = false;
 

@@ -58,7 +58,7 @@ export class ShardWatch implements ChangeSource {
     for (const part of parts) void this.#follow(part);
   }
 
-  /** Runs until the watch ends or the keys move. Never rejects. */
+  /** Follows one part until the watch ends or its keys move. Never rejects. */
   async #follow(first: WatchPart): Promise<void> {
     let part = first;
     for (let failures = 0; !this.#hasEnded(); failures++) {

@@ -19,14 +19,14 @@ export interface WatchBegin {
 
 /** A client's message on a watch stream. The fields are processed in this order. */
 export interface WatchRequest {
-  /** Empty means `main`. Read only from the stream's first message. */
+  /** The Raft group; empty means `main`. Read only from the stream's first message. */
   readonly group: string;
   readonly end: readonly number[];
   readonly begin: readonly WatchBegin[];
   readonly credit: readonly { readonly id: number; readonly credit: number }[];
 }
 
-/** Many watches may begin at once. */
+/** The limit of fields in a request. It is high, since many watches may begin at once. */
 const MAX_FIELDS = 1_000_000;
 
 /** @throws {InvalidArgumentError} if the request is malformed, or has an unknown field. */

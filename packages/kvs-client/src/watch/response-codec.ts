@@ -23,7 +23,7 @@ const HAS_LEADER: ReadonlyMap<proto.WatchLeader, boolean> = new Map([
 export interface WatchEvent {
   readonly key: Uint8Array;
   readonly revision: number;
-  /** Undefined: the key was deleted. */
+  /** The key after the change; undefined if it was deleted. */
   readonly kv: KeyValue | undefined;
   readonly previous: KeyValue | undefined;
 }
@@ -130,7 +130,7 @@ export interface WatchUpdate {
 
 export interface WatchResponse {
   readonly updates: readonly WatchUpdate[];
-  /** Undefined if unchanged. */
+  /** Whether the node has a leader. Undefined if that is unchanged. */
   readonly hasLeader: boolean | undefined;
   readonly isSharded: boolean;
 }
@@ -140,7 +140,7 @@ export class WatchResponseDecoder {
   /** The first part of an event that is split in two. */
   #previous: KeyValue | undefined;
 
-  /** The result is safe to keep. @throws {ProtocolError} */
+  /** Decodes the next response. The result is safe to keep. @throws {ProtocolError} */
   decode(bytes: Uint8Array): WatchResponse {
     const { updates, leader, sharded } = decodeWith('a watch response', bytes, {}, (reader) =>
       proto.WatchAnswer.decode(reader),
@@ -164,7 +164,7 @@ export class WatchResponseDecoder {
     };
   }
 
-  /** Undefined for the first part of a split event. */
+  /** Converts an event to a change. Returns undefined for the first part of a split event. */
   #change(message: proto.WatchEvent.$Properties, revision: number): Change | undefined {
     const { deleted, partial } = scalars(message);
     const previous = message.previous ? keyValue(message.previous) : undefined;

@@ -44,7 +44,7 @@ export class StreamWatchdog {
     this.#leaveAt = this.#clock.now() + milliseconds;
   }
 
-  /** Never rejects. */
+  /** Probes the node whenever it is silent for too long, until the stream ends. Never rejects. */
   async #watch(): Promise<void> {
     const { signal } = this;
     while (!signal.aborted) {

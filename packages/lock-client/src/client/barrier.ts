@@ -5,7 +5,7 @@ import { NotAcquiredError, NotHeldError } from './lock-error.js';
 import { checkWait } from './options.js';
 
 export interface BarrierWait {
-  /** Milliseconds. By default there is no limit. */
+  /** Milliseconds to wait for the other parties. By default there is no limit. */
   readonly wait?: number;
   readonly signal?: AbortSignal;
 }
@@ -44,7 +44,7 @@ export class ClientBarrier implements Barrier {
   readonly #acquire: (options: BarrierWait) => Promise<Acquired>;
   /** Closes the barrier's own session, if it opened one. */
   readonly #dispose: () => Promise<void>;
-  /** Set while this party is inside, and still set if its hold is lost. */
+  /** The party's hold and session while it is inside. They stay set if the hold is lost. */
   #entered: Acquired | undefined;
   #hasLeft = false;
   #isBusy = false;

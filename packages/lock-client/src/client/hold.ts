@@ -4,7 +4,7 @@ import { LockLostError, type LossCause } from './lock-error.js';
 /** How long to wait for the cluster to acknowledge a release. */
 export interface ReleaseOptions {
   readonly signal?: AbortSignal;
-  /** Milliseconds; by default the client's `timeout`. */
+  /** Milliseconds to wait for the acknowledgement; by default the client's `timeout`. */
   readonly timeout?: number;
 }
 
@@ -20,13 +20,13 @@ export interface Lock extends AsyncDisposable {
   readonly name: string;
   /**
    * The fencing token. A later holder of the same name has a larger one.
-   * @throws {LockLostError} if you do not hold it any more.
+   * @throws {LockLostError} if you do not hold the lock any more.
    */
   readonly token: number;
-  /** Whether you still hold it. */
+  /** Whether you still hold the lock. */
   readonly isHeld: boolean;
   /**
-   * Fires with a `LockLostError` when you do not hold it any more, also if you released it. Unless it was broken, no
+   * Fires with a `LockLostError` when you no longer hold the lock, also if you released it. Unless it was broken, no
    * other holder follows before you release it, or the session's `grace` has passed.
    */
   readonly signal: AbortSignal;
@@ -40,7 +40,7 @@ export interface Lock extends AsyncDisposable {
    * @throws {RaftError} on timeout or abort.
    */
   release(options?: ReleaseOptions): Promise<void>;
-  /** Releases it like `release`, but never rejects. If it cannot be released, it ends with its session. */
+  /** Releases the lock like `release`, but never rejects. A lock that cannot be released ends with its session. */
   [Symbol.asyncDispose](): Promise<void>;
 }
 
@@ -58,7 +58,7 @@ export class Hold implements Lock {
   readonly request: number;
   readonly #token: number;
   readonly #holder: Holder;
-  /** An error and a signal cost more than a grant, so both are made at their first use. */
+  /** Why the hold was lost. An error and a signal cost more than a grant, so both are made at their first use. */
   #loss: { readonly why: LossCause; readonly cause: unknown } | undefined;
   #controller: AbortController | undefined;
   #released: PromiseWithResolvers<void> | undefined;
@@ -92,7 +92,7 @@ export class Hold implements Lock {
     return this.#controller.signal;
   }
 
-  /** Unlike `isHeld`, this does not check the clock. */
+  /** Whether the hold is marked as lost. Unlike `isHeld`, this does not check the clock. */
   get isLost(): boolean {
     return this.#loss !== undefined;
   }

@@ -1,5 +1,5 @@
 import type { CallerOptions } from '@lolraft/raft-client';
-import { CALLER_OPTIONS, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
+import { CALLER_OPTIONS, copyBytes, warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import { PROCLAIM } from '../codec/methods.js';
 import type { ClientSession } from './sessions/client-session.js';
 import type { Hold, Lock, ReleaseOptions } from './hold.js';
@@ -18,8 +18,9 @@ export interface Leadership extends Lock {
 
 const encoder = new TextEncoder();
 
+/** Returns a copy of a value's bytes, because the caller may reuse its buffer while the call waits. */
 export function valueBytes(value: Uint8Array | string): Uint8Array {
-  return typeof value === 'string' ? encoder.encode(value) : value;
+  return typeof value === 'string' ? encoder.encode(value) : copyBytes(value, 'a value that is no string');
 }
 
 export class HeldLeadership implements Leadership {
@@ -52,10 +53,11 @@ export class HeldLeadership implements Leadership {
 
   proclaim(value: Uint8Array | string, options: CallerOptions = {}): Promise<void> {
     warnOfUnknownOptions('proclaim', options, CALLER_OPTIONS);
+    const bytes = valueBytes(value);
     // Calls are serialized, so that a retry cannot overwrite a later value.
     const done = this.#last.then(async () => {
       const { name, token } = this.#hold;
-      const message = { session: this.#session.idBytes, name, token, value: valueBytes(value) };
+      const message = { session: this.#session.idBytes, name, token, value: bytes };
       await this.#calls.call(PROCLAIM, message, options);
     });
     this.#last = done.catch(() => undefined);

@@ -1,6 +1,9 @@
 import type { EndSignal } from './end-signal.js';
 
-/** A program may pass one signal to thousands of calls, and `addEventListener` scans all listeners each time. */
+/**
+ * The callbacks of each signal, which share one listener. A program may pass one signal to thousands of calls, and
+ * `addEventListener` scans all listeners each time.
+ */
 const shared = new WeakMap<AbortSignal, Set<() => void>>();
 
 function notify(this: AbortSignal): void {

@@ -88,7 +88,7 @@ export class LockClient implements AsyncDisposable {
   #closing: Promise<void> | undefined;
 
   /**
-   * Connects when it is first used.
+   * Creates a client, which connects when it is first used.
    * @throws {InvalidArgumentError} that says which option is wrong.
    */
   constructor(options: LockClientOptions) {
@@ -130,7 +130,7 @@ export class LockClient implements AsyncDisposable {
   }
 
   /**
-   * Runs `work` while holding a mutex, and releases that when the work has ended.
+   * Runs `work` while holding a mutex, and releases the mutex when the work has ended.
    * @returns the result of `work`.
    * @throws as `acquire` and `work`, and {LockLostError} if the lock was lost before the work had ended.
    */

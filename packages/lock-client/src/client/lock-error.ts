@@ -14,10 +14,10 @@ import type { KindName } from '../protocol/kinds.js';
  * - `LOCK_LOST`: The hold has ended. Stop the work that it protected.
  * - `SESSION_GONE`: The session has ended, or never existed. The outcome is `unknown`, because an earlier attempt may
  *   have been granted.
- * - `NOT_HELD`: The session does not hold this, or nothing is held under this token.
+ * - `NOT_HELD`: The session does not hold the object, or nothing is held under this token.
  * - `KIND_MISMATCH`: The object is in use as another `kind`.
  * - `SIZE_MISMATCH`: The object is in use with another `size`: a barrier, or a semaphore below cluster version 11.
- * - `UPGRADE_REFUSED`: The session holds or awaits the read lock, so it would deadlock. Release that first.
+ * - `UPGRADE_REFUSED`: The session holds or awaits the read lock, so it would deadlock. Release the read lock first.
  * - `QUOTA_EXCEEDED`: The `quota` has reached its `limit`.
  * - `REUSED`: The request id or session id was used before with other arguments.
  * - `ENDED`: The request is over. `ending` is `released`, `cancelled`, `broken`, `left` or `forgotten`, and `token` is
@@ -68,7 +68,7 @@ export class NotAcquiredError extends LockError {
   }
 }
 
-/** The session does not hold this, or the token does not hold anything. */
+/** The session does not hold the object, or the token does not hold anything. */
 export class NotHeldError extends LockError {
   constructor(message: string, options?: LockErrorOptions) {
     super('NOT_HELD', message, options);
@@ -123,7 +123,7 @@ export class QuotaExceededError extends LockError {
 
 /** The request ended before its caller received the grant: its hold was released, or broken by an administrator. */
 export class RequestEndedError extends LockError {
-  /** Such as `broken`. */
+  /** How the request ended, such as `broken`. */
   readonly ending: string;
 
   constructor(message: string, ending: string, options?: LockErrorOptions) {
@@ -138,12 +138,12 @@ export class RequestEndedError extends LockError {
  */
 export type LossCause = 'expired' | 'broken' | 'released' | 'closed';
 
-/** You do not hold it any more, or cannot be sure of it. This is the reason of `Lock.signal`. */
+/** You do not hold the lock any more, or cannot be sure that you do. This is the reason of `Lock.signal`. */
 export class LockLostError extends LockError {
   readonly lock: string;
   readonly token: number;
   readonly why: LossCause;
-  /** @internal A command line adds nothing about the outcome. */
+  /** @internal The message states the outcome, so a command line adds no note about it. */
   readonly statesOutcome = true;
 
   constructor(lock: string, token: number, why: LossCause, cause?: unknown) {

@@ -17,7 +17,7 @@ export interface SessionOptions {
   readonly grace?: number;
   /** A human-readable label for the client, which `lock info` shows. Default: none. */
   readonly owner?: string;
-  /** The namespace of its locks. Each namespace has its own names and quotas. Default: `default`. */
+  /** The namespace of the session's locks. Each namespace has its own names and quotas. Default: `default`. */
   readonly namespace?: string;
 }
 
@@ -43,15 +43,15 @@ export interface AcquireOptions extends InSession {
    */
   readonly wait?: number;
   /**
-   * Milliseconds after the grant in which no other client gets it, even if you release it sooner. `release` waits for
-   * that time to pass. So several machines can start the same job, and it runs once, although their clocks differ and
-   * the job is short. If the session or the client ends, it is free at once.
+   * Milliseconds after the grant in which no other client gets the lock, even if you release it sooner. `release` waits
+   * for that time to pass. So several machines can start the same job, and it runs once, although their clocks differ
+   * and the job is short. If the session or the client ends, the lock is free at once.
    */
   readonly atLeastFor?: number;
 }
 
 export interface SemaphoreOptions extends AcquireOptions {
-  /** How many permits the semaphore has. If its holders have named another number, this waits for them. */
+  /** How many permits the semaphore has. If its holders have named another number, the request waits for them. */
   readonly permits: number;
   /** How many permits to take. Default: 1. */
   readonly weight?: number;
@@ -71,7 +71,7 @@ export interface BarrierOptions extends InSession {
 
 export interface CheckedSession {
   readonly ttl: number;
-  /** Undefined for the default, which depends on `ttl`. */
+  /** The grace in milliseconds; undefined for the default, which depends on `ttl`. */
   readonly grace: number | undefined;
   readonly owner: string;
   readonly namespace: string;

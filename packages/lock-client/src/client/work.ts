@@ -3,7 +3,7 @@ import type { Lock } from './hold.js';
 import { LinkedSignal } from './linked-signal.js';
 import { LockLostError, RequestEndedError } from './lock-error.js';
 
-/** What work under a lock gets. */
+/** The argument of a function that runs under a lock. */
 export interface Held {
   /** The fencing token. A later holder of the same name has a larger one. */
   readonly token: number;

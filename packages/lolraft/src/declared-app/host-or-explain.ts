@@ -34,7 +34,7 @@ export async function hostOrExplain<A extends DeclaredApp>(
       !(await isSqliteFile(file))
     )
       throw error;
-    // The data directory is not locked yet.
+    // The trial import uses a temporary folder, because the data directory is not locked yet.
     const scratch = await mkdtemp(path.join(tmpdir(), 'lolraft-'));
     try {
       await (app.state.database as DatabaseDeclaration).importFile(app, { file, tasks, folder: scratch, sqlite });

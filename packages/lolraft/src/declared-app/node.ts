@@ -53,7 +53,7 @@ export class DeclaredNode<A extends DeclaredApp> extends DeclaredClient<A> imple
     this.cron = app.cron.bind(app);
     this.lead = app.lead.bind(app);
     this.#node = node;
-    // This ends the watches. The node awaits the same promise of its client.
+    // Closing the `DeclaredClient` ends the watches. The node awaits the same promise of its client.
     node.onClose(() => void super.close());
   }
 
@@ -146,7 +146,7 @@ export async function startDeclaredApp<A extends DeclaredApp>(
     },
     checkBackup: async (backup) => {
       if (development?.isBackupChecked === true) return;
-      // This moves a database aside that has lost its log. The backup would replace it.
+      // `install` moves aside a database that has lost its log, because the backup would replace that database.
       await app.install(undefined);
       await folders.tryBackup(restored?.summed(backup) ?? backup, openApp, (trial) => (plan = trial.restorePlan()));
     },

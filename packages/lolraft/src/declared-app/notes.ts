@@ -14,7 +14,7 @@ export function buildCheck(local: LocalApp): Check {
   };
 }
 
-/** Warns of the limits that the app has nearly reached. It is a note, so even as an error it keeps the node ready. */
+/** Warns of limits that the app has nearly reached. The check is a note, so even as an error it keeps a node ready. */
 function limitCheck(local: LocalApp, kind: LimitStatus['kind']): Check {
   const failing = (): LimitStatus[] =>
     limitStatuses(local.localReport()).filter((limit) => limit.kind === kind && limit.problem !== undefined);

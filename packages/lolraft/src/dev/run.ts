@@ -18,8 +18,8 @@ const RUN_INDEXES = 2 ** 30;
 const BACKUP = 'backup';
 
 /**
- * Starts a new cluster of one node in the next subfolder, with the state of the last one. That one is deleted only
- * after this one has the state, so the process may be killed at any time.
+ * Starts a new cluster of one node in the next subfolder, with the state of the last run. The last run is deleted
+ * only after the new one has the state, so the process may be killed at any time.
  */
 export async function startRun<A extends DeclaredApp>(options: Options<A>): Promise<DeclaredNode<A>> {
   const { restore: backup, ...others } = options;
@@ -43,7 +43,7 @@ export async function startRun<A extends DeclaredApp>(options: Options<A>): Prom
       aside = undefined;
     };
     const isNew = last === undefined && (await numbersOf(folder, 'aside')).length === 0;
-    // This comes first, so that a wrong schema or binding is an error, and no reason to move data aside.
+    // The app is hosted first, so that a wrong schema or binding is an error, and no reason to move data aside.
     const hosted = hostDevelopmentApp(
       isNew && backup !== undefined ? app : withoutClass(app),
       { log, sqlite, allowSql: options.allowSql, onError: options.onError, folder: stateFolder(folder, run) },

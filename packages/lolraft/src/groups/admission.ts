@@ -1,7 +1,7 @@
 /**
  * A node changes the groups of other nodes only once a leader of `main` has reached this process.
  *
- * The calls for that go to the stored addresses, and name only stores. So those of a clone would reach the original
+ * Calls that change groups go to the stored addresses, and name only stores. So a clone's would reach the original
  * cluster, and pass there. But that cluster refuses the clone as a peer, so the clone never learns of a leader.
  */
 import { DEFAULT_GROUP, type RaftHost, type WaitOptions } from '@lolraft/raft-core';

@@ -21,7 +21,7 @@ import { mainMembership, type Membership, type ReportDeps, reportOf } from './re
 import { MAY_LACK_GROUPS, STILL_RESTORING } from './restore-gate.js';
 import { type Survey, survey, type SurveyDeps } from './survey.js';
 
-/** Sent all at once, the requests for many groups would time out at a busy node, and be repeated. */
+/** Surveys at a time. Sent at once, the requests for many groups would time out at a busy node, and be repeated. */
 const CONCURRENT_SURVEYS = 16;
 const NOT_A_MEMBER = 'the group does not exist yet, and only a call of createGroup on one of its members creates it';
 
@@ -29,11 +29,11 @@ const NOT_A_MEMBER = 'the group does not exist yet, and only a call of createGro
 export type Request =
   /** A call of `createGroup`. Its timeout does not end a survey, so that its error can name the missing node. */
   | ({ readonly type: 'call'; readonly surveySignal: AbortSignal } & Pick<CreateGroupOptions, 'members' | 'restore'>)
-  /** The backup of the cluster has it. */
+  /** The backup of the cluster has the group. */
   | { readonly type: 'restore'; readonly restore: string; readonly members: readonly string[] }
-  /** The option `groups` names it. */
+  /** The option `groups` names the group. */
   | { readonly type: 'option' }
-  /** A peer has sent a message for it. That never bootstraps a group. */
+  /** A peer has sent a message for the group. A message never bootstraps a group. */
   | { readonly type: 'message' };
 
 /** Whether this node has a replica, or why the attempt has to be repeated. */
@@ -64,7 +64,10 @@ export class ReplicaCreator {
     return this.#waiting;
   }
 
-  /** Only one attempt for a group may run at a time. @throws {RaftError} or the error of the app's factory. */
+  /**
+   * Tries once to create this node's replica. Only one attempt for a group may run at a time.
+   * @throws {RaftError} or the error of the app's factory.
+   */
   async attempt(id: GroupId, request: Request, signal: AbortSignal): Promise<Attempt> {
     const { host, replicas, attempts, reservations } = this.#deps;
     const { surveySignal = signal } = request.type === 'call' ? request : {};
@@ -139,7 +142,7 @@ export class ReplicaCreator {
     return await this.#surveys.take(signal).finally(() => this.#waiting--);
   }
 
-  /** For a name that is used. */
+  /** Acts on the decision for a name that is already used: creates a replica only if the group lists this node. */
   async #follow(id: GroupId, request: Request, decision: Decision, signal: AbortSignal): Promise<Attempt> {
     const { log } = this.#deps;
     if (request.type === 'call' && request.restore !== undefined) throw usedNameError(id, request.restore);

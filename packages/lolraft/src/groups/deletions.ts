@@ -32,7 +32,7 @@ import type { Survey } from './survey.js';
 /** Milliseconds between two checks for marks that this node has missed. A new connection starts one at once. */
 const CHECK_INTERVAL = 10_000;
 const RETRY = { min: 200, max: CHECK_INTERVAL };
-/** About half a minute, because the nodes of a cluster start at different times. */
+/** This many failed checks take about half a minute. The warning waits, because nodes start at different times. */
 const FAILURES_BEFORE_WARNING = 8;
 
 type Client = Pick<RaftClient, 'call'>;
@@ -104,7 +104,7 @@ interface WatcherDeps {
 /** Copies the marks that this node has missed while it was down, cut off, or ran an older build. */
 export class DeletionWatcher {
   readonly #deps: WatcherDeps;
-  /** By store: how many marks it had when they were copied. Its set only grows. */
+  /** How many marks each store had when they were last copied. A store's set of marks only grows. */
   readonly #copied = new Map<string, number>();
   #wake = new AbortController();
   #running: Promise<void> | undefined;
@@ -124,7 +124,7 @@ export class DeletionWatcher {
     this.#running = this.#run(client);
   }
 
-  /** Call it after the signal has fired. */
+  /** Resolves once the watcher has stopped. Call it after the signal has fired. */
   async ended(): Promise<void> {
     await this.#running;
   }
@@ -146,7 +146,7 @@ export class DeletionWatcher {
   async #copy(client: Client, node: BoundNode): Promise<void> {
     const { reservations, sweep, signal } = this.#deps;
     const count = await countDeletions(client, node, signal).catch((error: unknown) => {
-      // An older build, or a node without the option `groups`.
+      // The method is missing in an older build, and on a node without the option `groups`.
       if (error instanceof MethodNotFoundError) return 0;
       throw error;
     });

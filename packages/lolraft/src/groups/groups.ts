@@ -130,7 +130,7 @@ export class Groups {
     };
   }
 
-  /** Undefined while the node starts. */
+  /** The node's own client. Undefined while the node starts. */
   get client(): RaftClient | undefined {
     return this.#running?.client;
   }
@@ -139,7 +139,7 @@ export class Groups {
     return this.#reportDeps.gate;
   }
 
-  /** For the continuous backup: see `GroupSource.names`. */
+  /** Describes each known group for the continuous backup: see `GroupSource.names`. */
   async describeAll(): Promise<Map<GroupId, string>> {
     const { host, reservations } = this.#deps;
     const deleted = await reservations.deleted();
@@ -180,7 +180,7 @@ export class Groups {
     }
   }
 
-  /** Call it after the stored groups have started. It waits for no other node, because those may start later. */
+  /** Starts background work. Call it once stored groups have started. It awaits no peer, as peers may start later. */
   begin(client: RaftClient, initialMembers: readonly MemberOption[]): void {
     const creator = new ReplicaCreator({
       ...this.#deps,
@@ -221,7 +221,7 @@ export class Groups {
     this.#closing.abort();
   }
 
-  /** Call it after the host has closed. */
+  /** Ends all operations, and closes the instances of the app. Call it after the host has closed. */
   async close(): Promise<void> {
     this.abort();
     await Promise.all([...this.#queues.values(), this.#restoring, this.#fetcher.ended(), this.#watcher.ended()]);
@@ -273,7 +273,7 @@ export class Groups {
     }
   }
 
-  /** Blank replicas elect the node with the backup, so a leader does not show that any other has the data. */
+  /** Waits until a restored group serves. A leader is not enough: blank replicas elect the node with the backup. */
   async #untilServing(group: RaftGroup, signal: AbortSignal): Promise<void> {
     for (let checks = 1; !serves(group.status()); checks++) {
       if (group.failure !== undefined) throw group.failure;
@@ -282,7 +282,7 @@ export class Groups {
     }
   }
 
-  /** The default timeout covers neither initial members that start much later, nor a queue of calls that moves. */
+  /** Whether the default timeout restarts: initial members may start much later, or the queue of calls still moves. */
   get #extendsTimeout(): boolean {
     const movedAt = this.#running?.creator.queueMovedAt ?? -Infinity;
     return !this.#admission.hasSeenLeader || this.#clock.now() - movedAt < CREATE_TIMEOUT;
@@ -476,7 +476,7 @@ export class Groups {
     host.reportAgain(id);
   }
 
-  /** @param onWait is called before each further attempt. */
+  /** Repeats the attempt to create a replica until it has a result. @param onWait is called before each retry. */
   async #repeat(id: GroupId, request: Request, signal: AbortSignal, onWait: (wait: Wait) => void): Promise<boolean> {
     for (let failures = 1; ; failures++) {
       const result = await this.#enqueue(id, signal, ({ creator }) => creator.attempt(id, request, signal));
@@ -486,7 +486,7 @@ export class Groups {
     }
   }
 
-  /** An abort ends the wait in the queue. An operation that has begun decides for itself. */
+  /** Queues an operation on a group. An abort ends the wait in the queue; a running operation handles it by itself. */
   #enqueue<T>(id: GroupId, signal: AbortSignal, operation: (running: Running) => Promise<T>): Promise<T> {
     const before = this.#queues.get(id) ?? Promise.resolve();
     const done = raceAbort(before, signal).then(() => {

@@ -4,7 +4,7 @@ import { idOf } from '../node/network.js';
 export interface GroupChangeOptions {
   /** Milliseconds for which the call waits for other nodes. */
   readonly timeout?: number | undefined;
-  /** Ends that wait. */
+  /** Ends the wait for other nodes. */
   readonly signal?: AbortSignal | undefined;
 }
 

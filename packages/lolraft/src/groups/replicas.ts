@@ -28,7 +28,7 @@ interface Instance {
 
 export type OpenApp = (group: string, folder: string) => Promise<Instance>;
 
-/** Has the replica's number, so that a returning one gets a new folder. */
+/** The name of a replica's folder. It has the replica's number, so that a returning replica gets a new folder. */
 function folderName(id: string, replica = 0): string {
   return `${FOLDER_PREFIX}${escapeName(id)}.${replica}`;
 }
@@ -61,7 +61,8 @@ export class Replicas {
 
   /** The replica of a group, whether or not it runs. */
   find(id: GroupId): HostedGroup | undefined {
-    return this.#host.listGroups().find((group) => group.id === id && group.state !== 'removing');
+    const group = this.#host.findGroup(id);
+    return group?.state === 'removing' ? undefined : group;
   }
 
   /** Starts all stored replicas. A slow one starts later. @param onFailure gets each that stays stopped. */
@@ -102,7 +103,7 @@ export class Replicas {
     return hasEnded;
   }
 
-  /** Records the removal even if there is no replica. */
+  /** Removes the replica of a group, and its folder. The removal is recorded even if there is no replica. */
   async remove(id: GroupId): Promise<void> {
     await this.#host.removeGroup(id, { evenIfAbsent: true });
     await this.#close(id);
@@ -112,7 +113,7 @@ export class Replicas {
     await this.#deleteFolder(folder);
   }
 
-  /** Call it after the host has closed. */
+  /** Closes all instances of the app. Call it after the host has closed. */
   async close(): Promise<void> {
     for (const folder of this.#opening.keys()) this.#abandon(folder);
     await Promise.all([...this.#instances.keys()].map((id) => this.#close(id)));
@@ -145,7 +146,7 @@ export class Replicas {
     }
   }
 
-  /** A call of the factory cannot be cancelled. After an abort, the next attempt waits for that same call. */
+  /** Opens an instance. A factory call cannot be cancelled, so after an abort the next attempt awaits the same call. */
   async #open(id: GroupId, folder: string, signal: AbortSignal | undefined): Promise<Instance> {
     const opening = this.#beginOpening(id, folder);
     await raceAbort(Promise.allSettled([opening]), signal);
@@ -167,7 +168,7 @@ export class Replicas {
     if (instance !== undefined) await this.#closeInstance(id, instance);
   }
 
-  /** A failed cleanup of one instance must not keep others open, or the folder of a removed replica. */
+  /** Closes an instance and only logs a failure, which must not keep other instances or a removed replica's folder. */
   async #closeInstance(id: GroupId, instance: Instance): Promise<void> {
     await instance.close().catch((err: unknown) => this.#log.error({ group: id, err }, 'onClose of the app failed'));
   }

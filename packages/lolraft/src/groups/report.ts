@@ -12,7 +12,7 @@ export interface Report extends RestoreReport {
   /** The index of the node's configuration of `main`. */
   readonly mainIndex: number;
   readonly state: 'unknown' | 'stored' | 'removed';
-  /** Absent unless the replica is loaded. A blank one has no members. */
+  /** The replica's configuration. Absent unless the replica is loaded. A blank replica has no members. */
   readonly membership?: Membership | undefined;
   /** Whether the replica knows a leader, and a committed configuration. Absent in older builds. */
   readonly serves?: boolean | undefined;
@@ -41,14 +41,14 @@ export interface ReportDeps {
 
 export async function reportOf(deps: ReportDeps, id: GroupId): Promise<Report> {
   const { host, reservations, gate, fetcher, attempts } = deps;
-  // This comes first, so that a report of a complete restore has the groups and names of the backup.
+  // The restore state is read first, so that a report of a complete restore has the groups and names of the backup.
   const restore = await gate.state();
   const ofRestore = id === DEFAULT_GROUP && restore !== undefined && { backup: gate.backup, obstacle: gate.obstacle };
   const lacksNamesOf = fetcher.missing;
   const reservedBy = await reservations.storesOf(id);
   const isDeleted = (await reservations.deleted()).has(id);
   const isRemoved = host.removedReplica(id) !== undefined;
-  const isStored = host.listGroups().some((group) => group.id === id);
+  const isStored = host.findGroup(id) !== undefined;
   const status = host.groups.get(id)?.status();
   return {
     node: host.id,

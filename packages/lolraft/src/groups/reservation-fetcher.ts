@@ -7,7 +7,7 @@ import { fetchReservations } from './service.js';
 
 /** Milliseconds between two requests to a node that does not respond. */
 const RETRY = { min: 20, max: 1_000 };
-/** About five seconds, because the nodes of a cluster start at different times. */
+/** This many failed requests take about five seconds. The warning waits, because nodes start at different times. */
 const FAILURES_BEFORE_WARNING = 12;
 
 interface FetcherDeps {
@@ -23,7 +23,7 @@ export interface BoundNode {
   readonly store: string;
 }
 
-/** There are none until `main` binds this store, because older configurations list nodes that have left. */
+/** The other bound members of `main`. Empty until it binds this store: older configurations list nodes that left. */
 export function otherStores(host: RaftHost): BoundNode[] {
   const members = host.groups.get(DEFAULT_GROUP)?.status().membership.members ?? [];
   if (!members.some(({ store }) => store === host.storeId)) return [];
@@ -66,7 +66,7 @@ export class ReservationFetcher {
     fetchMissing();
   }
 
-  /** Call it after the signal has fired. */
+  /** Resolves once all fetches have ended. Call it after the signal has fired. */
   async ended(): Promise<void> {
     await Promise.all(this.#running.values());
   }

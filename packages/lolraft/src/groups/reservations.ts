@@ -73,7 +73,7 @@ export class Reservations {
     return this.#deleted;
   }
 
-  /** False until the marks are loaded. */
+  /** Whether the group has a mark of deletion. False until the marks are loaded. */
   isDeleted(id: GroupId): boolean {
     return this.#deleted.has(id);
   }
@@ -84,7 +84,7 @@ export class Reservations {
     return [...this.#stores.keys()];
   }
 
-  /** In sorted order, so that a restart between two pages skips none. */
+  /** Lists a page of reservations in sorted order, so that a restart between two pages skips none. */
   async listAfter(last: Reservation, count: number): Promise<Reservation[]> {
     await this.#load();
     return this.#all
@@ -93,7 +93,7 @@ export class Reservations {
       .slice(0, count);
   }
 
-  /** Resolves once all are durable. @throws {RaftError} */
+  /** Stores the reservations, and resolves once all are durable. @throws {RaftError} */
   async add(reservations: readonly Reservation[]): Promise<void> {
     await this.#load();
     const missing = reservations.filter((each) => !this.#has(each));

@@ -18,11 +18,11 @@ const BEGIN_AGAIN =
   'if that lasts, begin it again with empty directories on all nodes. "raftctl complete-restore" lists what is missing';
 
 export class RestoreGate {
-  /** What the other nodes last reported, while this one is `unknown`. */
+  /** What the other nodes last reported of the restore, while this node's state is `unknown`. */
   seen: 'restoring' | 'nothing' | undefined;
   /** The groups that this node has yet to restore. */
   readonly unrestored = new Set<GroupId>();
-  /** Why the last step for a group has not succeeded. That of `main` holds back all groups. */
+  /** Why the last step for a group has not succeeded. An obstacle of `main` holds back all groups. */
   readonly obstacles = new Map<GroupId, RestoreObstacle>();
   readonly #staged: StagedGroups;
   readonly #mainIndex: () => number;
@@ -36,7 +36,7 @@ export class RestoreGate {
     this.#mainIndex = mainIndex;
   }
 
-  /** Undefined until `main` has a configuration from its log. */
+  /** Whether the cluster began with a backup. Undefined until `main` has a configuration from its log. */
   get isRestored(): boolean | undefined {
     const index = this.#mainIndex();
     return index === 0 ? undefined : index >= RESTORE_GAP;
@@ -53,19 +53,19 @@ export class RestoreGate {
     return (this.#record?.state === 'partial' && this.#record.lost) || [];
   }
 
-  /** Undefined unless this node has the list of the backup's groups. */
+  /** A summary of the backup. Undefined unless this node has the list of the backup's groups. */
   get backup(): BackupSummary | undefined {
     const { contents, lost } = this.#record ?? {};
     return contents && { saved: contents.saved.length, missing: contents.missing, doubt: contents.doubt, lost };
   }
 
-  /** A lack of rights comes first, because it does not end by itself. */
+  /** The obstacle to report. A lack of rights comes first, because it does not end by itself. */
   get obstacle(): RestoreObstacle | undefined {
     const all = [...this.obstacles.values()];
     return this.#record?.state === 'complete' ? undefined : (all.find(({ isDenied }) => isDenied) ?? all[0]);
   }
 
-  /** That of `problem`: an error while groups that the backup names are not there, or if it has a doubt. */
+  /** The severity of `problem`: an error while groups that the backup names are missing, or if it has a `doubt`. */
   get severity(): 'error' | 'warning' {
     const { state, contents } = this.#record ?? {};
     const absent = state === 'partial' ? this.lost : (contents?.saved ?? []);
@@ -83,7 +83,7 @@ export class RestoreGate {
     return this.isRestored === false ? undefined : record?.state;
   }
 
-  /** A complete restore stays complete. */
+  /** Stores the record of the restore, unless the restore is complete: that state is final. */
   async write(record: RestoreRecord | undefined): Promise<void> {
     await this.read();
     const written = Promise.resolve(this.#stored).then(async () => {
@@ -95,7 +95,7 @@ export class RestoreGate {
     await written;
   }
 
-  /** Undefined unless the restore of the cluster is unfinished, or may lack groups. */
+  /** Describes why the restore of the cluster is unfinished, or may lack groups. Otherwise undefined. */
   problem(): string | undefined {
     const { state, contents } = (this.isRestored === true && this.#record) || {};
     const cause = this.obstacle === undefined ? '' : `, and ${this.obstacle.text}`;

@@ -100,7 +100,7 @@ function nodesWithoutData(reports: readonly Report[]): string[] {
     .filter((node) => !reports.some((report) => report.node === node && hasData(report)));
 }
 
-/** @param run must not reject, or the other calls go on unawaited. */
+/** Calls `run` for each group, concurrently. @param run must not reject, or the other calls go on unawaited. */
 async function forEachGroup(ids: readonly GroupId[], run: (id: GroupId, position: number) => Promise<void>) {
   const queue = ids.entries();
   const work = async (): Promise<void> => {
@@ -119,7 +119,7 @@ export class GroupRestorer {
     this.#deps = deps;
   }
 
-  /** Ends when this node has nothing more to do for a restore, or the signal fires. Never rejects. */
+  /** Runs rounds of the restore until this node has nothing more to do, or the signal fires. Never rejects. */
   async run(): Promise<void> {
     const { gate, signal } = this.#deps;
     for (let rounds = 1; !signal.aborted; rounds++) {
@@ -134,7 +134,7 @@ export class GroupRestorer {
     gate.obstacles.clear();
   }
 
-  /** The operator gives up the groups that are missing. @throws {RaftError} */
+  /** Records the restore as complete, because the operator gives up the missing groups. @throws {RaftError} */
   async declareComplete(): Promise<void> {
     const { gate } = this.#deps;
     if (gate.isRestored === false) return;
@@ -144,7 +144,7 @@ export class GroupRestorer {
     await gate.write({ ...record, state: 'complete' });
   }
 
-  /** @returns whether it was the last. */
+  /** Runs one round of the restore. @returns whether it was the last. */
   async #round(): Promise<boolean> {
     const { host, gate, survey } = this.#deps;
     const record = await gate.read();
@@ -191,7 +191,7 @@ export class GroupRestorer {
     return true;
   }
 
-  /** Undefined if no node has the list. */
+  /** Copies the list of the backup's groups from another node. Undefined if no node has the list. */
   async #copyContents(reports: readonly Report[]): Promise<GroupsContents | undefined> {
     const { host, client, gate, signal } = this.#deps;
     const source = otherStores(host).find(({ store }) => reports.some((each) => each.store === store && each.backup));
@@ -206,7 +206,7 @@ export class GroupRestorer {
     return this.#deps.reservations.add(ended.map(deletionMarkOf));
   }
 
-  /** Records the result, by rule 5. @param unconfirmed the groups that no node has seen serve. */
+  /** Records the result of the restore, by rule 5. @param unconfirmed the groups that no node has seen serve. */
   async #conclude(contents: GroupsContents, unconfirmed: readonly GroupId[]): Promise<void> {
     const { gate, survey, log, signal } = this.#deps;
     const remaining = new Set(unconfirmed);
@@ -239,7 +239,7 @@ export class GroupRestorer {
     if (gate.unrestored.size === 0) await this.#conclude(contents, contents.saved);
   }
 
-  /** @returns what the group still waits for. */
+  /** Restores one group from its staged file. @returns what the group still waits for. */
   async #restore(id: GroupId, position: number): Promise<string | undefined> {
     const { host, staged, reservations, survey, create, leave, signal } = this.#deps;
     const file = staged.fileOf(id);
@@ -249,9 +249,9 @@ export class GroupRestorer {
     const release = await this.#imports.take(signal);
     await create(id, file, [...new Set([...intended, host.id])]).finally(release);
     const isOwn = (await reservations.storesOf(id)).includes(host.storeId);
-    const isHere = (): boolean => host.listGroups().some((group) => group.id === id && group.state !== 'removing');
+    const isHere = (): boolean => (host.findGroup(id)?.state ?? 'removing') !== 'removing';
     const deadline = performance.now() + ROUND_TIMEOUT;
-    // Otherwise another node has restored it, this node has left it, or it is deleted.
+    // The wait is skipped if another node has restored the group, this node has left it, or it is deleted.
     for (let checks = 1; isOwn && isHere(); checks++) {
       await waitFor(systemClock(), backoff(POLL, checks, Math.random), signal);
       const { reports } = await survey(id);
@@ -279,7 +279,7 @@ export class GroupRestorer {
     }
   }
 
-  /** Only the log gets the error's message, which may quote data of the app. */
+  /** Records a failed step as an obstacle. Only the log gets the error's message, which may quote data of the app. */
   #noteFailure(id: GroupId, err: unknown): void {
     const { host, gate, log, signal } = this.#deps;
     if (signal.aborted) return;

@@ -15,7 +15,7 @@ const DELETE = 'Delete';
 const COMPLETE_RESTORE = 'CompleteRestore';
 const LIST_BACKUP = 'ListBackup';
 const COUNT_DELETIONS = 'CountDeletions';
-/** Above the length of each valid request, so that a longer one is refused without being quoted in full. */
+/** Requests are cut to this length, above that of any valid one, so that no refusal quotes a long one in full. */
 const MAX_REQUEST_BYTES = 160;
 /** Reservations in one response. */
 const PAGE_SIZE = 1_000;
@@ -81,7 +81,7 @@ export function groupsService(
   return { name: SERVICE, methods };
 }
 
-/** @param reservation The node stores it before it reports. @throws {RaftError} */
+/** Fetches a node's report on a group. @param reservation The node stores it before it reports. @throws {RaftError} */
 export function fetchReport(
   client: Client,
   address: string,
@@ -101,7 +101,7 @@ export async function fetchReservations(client: Client, address: string, signal:
   }
 }
 
-/** Resolves once the node has stored the mark. @throws {RaftError} */
+/** Asks a node to delete a group, and resolves once that node has stored the mark. @throws {RaftError} */
 export async function requestDeletion(client: Client, node: Target, id: GroupId, signal: AbortSignal): Promise<void> {
   await call<null>(client, node.address, DELETE, reservationOf(id, node.store), signal);
 }

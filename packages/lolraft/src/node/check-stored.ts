@@ -22,7 +22,7 @@ export function checkShards(stored: StoredState, group: string, name: string, re
     );
 }
 
-/** For the option `restore` with a store that is not new. @throws {InvalidArgumentError} */
+/** Ignores or refuses the option `restore` for a store that is not new. @throws {InvalidArgumentError} */
 export function checkRestoredBefore(stored: StoredState, name: string, options: CheckedOptions): void {
   const store = classifyStore(stored);
   const hasJoined = store.hasJoinedShards || (hasShards(stored) && store.hasBootstrapped);

@@ -43,7 +43,7 @@ export function clusterRule(options: CheckedOptions, network: Network, stores: S
   };
 }
 
-/** The addresses tell apart two clusters with one name, such as a test's and the real one. */
+/** The token for the cluster id. Addresses tell apart two clusters of one name, such as a test's and the real one. */
 function tokenOf(members: readonly MemberOption[]): string {
   return JSON.stringify(members.map(({ address }) => address).sort());
 }
@@ -60,7 +60,7 @@ function whyNoInit(options: CheckedOptions, network: Network): string | undefine
   );
 }
 
-/** Each start restores another state. The id must not depend on it, or clients would refuse the node. */
+/** The cluster of `dev`. Its id must not depend on the state that each start restores, or clients would refuse it. */
 function developmentCluster(name: string, network: Network, store: string): Membership {
   const members = network.members.map((member) => ({ ...member, initialStore: store }));
   return { cluster: { id: clusterIdOf({ name, token: 'development' }, members) }, initial: 'new', members };

@@ -11,7 +11,7 @@ const OPTION_NAMES = {
 };
 
 /**
- * The ports on which a node of `start` serves data. That of `http` serves none.
+ * The ports on which a node of `start` serves data. The port of `http` serves none.
  * @param own The result of the option `transport`. Its port is unknown unless it is made with transport-kit.
  * @throws {InvalidArgumentError}
  */

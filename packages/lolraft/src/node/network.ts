@@ -22,7 +22,7 @@ export interface Network {
   readonly newTransport: () => Transport;
   readonly clientTransport: ClientTransport;
   readonly security: NodeSecurity;
-  /** They have passed the rule for ports. */
+  /** The ports that serve data. They have passed `checkPorts`. */
   readonly dataPorts: readonly DataPort[];
 }
 
@@ -93,7 +93,7 @@ export function ownClientTransport(
   };
 }
 
-/** Host names such as `web-0.web` make good ids, but the wire protocol allows no dot in an id. */
+/** Turns a name into a node id. Host names such as `web-0.web` make good ids, but the wire protocol allows no dot. */
 export function idOf(name: string): string {
   return nodeId(typeof name === 'string' ? name.replaceAll('.', '_') : name);
 }

@@ -38,7 +38,7 @@ export interface Standing {
  * A removed node sees no leader and is never added, so its removal ends both waits.
  */
 export class NodeClient extends RaftClient {
-  /** Until the node sees a leader, it may yet learn of its removal. */
+  /** Whether calls treat the node as starting. Until the node sees a leader, it may yet learn of its removal. */
   #isStarting: boolean;
   #hasHadLeader = false;
   /** Resolves once the node is a member or has stopped, or the client closes. Undefined if no write waits for that. */
@@ -55,7 +55,7 @@ export class NodeClient extends RaftClient {
       this.#added = new Promise((resolve) => (this.#resolveAdded = resolve));
   }
 
-  /** Call it with the standing at the start, and after each change. */
+  /** Updates the waits from the state of the node's group. Call it at the start, and after each change. */
   updateStanding({ hasLeader, hasHadLeader, isMember, failure }: Standing): void {
     this.#hasHadLeader ||= hasHadLeader;
     if (failure instanceof RemovedError) this.#removal.abort(failure);

@@ -37,7 +37,7 @@ interface AppOptions {
   readonly dev?: boolean | undefined;
 }
 
-/** `readLog` checks `log` before all others, because it gets their warnings. */
+/** The rules for all options but `log`, which `readLog` checks first, because it gets the warnings of the others. */
 type Rules = OptionRules<Omit<NodeOptions, 'log'> & AppOptions, CheckedOptions & AppOptions>;
 
 // A key that is passed by mistake must not appear in an error, as the name of a missing file.

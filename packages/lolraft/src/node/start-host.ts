@@ -47,7 +47,7 @@ export interface AppKind
   readonly group: string;
   /** Verifies a backup. `warn` reaches the client that has sent it. @throws {RaftError} */
   openBackup(file: string, warn?: (text: string) => void): Promise<RestoreSource>;
-  /** Returns a plain object. */
+  /** Builds the parts of the app for its host, and returns them as a plain object. */
   compose(
     membership: Membership,
     restore: RestoreSource | undefined,
@@ -65,7 +65,7 @@ export interface StartedHost {
   readonly health: () => NodeHealth;
   /** The metrics of this node, in the text format of Prometheus. */
   readonly metrics: () => string;
-  /** Such as `http://127.0.0.1:9464`; undefined without the option `http`. */
+  /** The URL of health and metrics, such as `http://127.0.0.1:9464`; undefined without the option `http`. */
   readonly httpUrl: string | undefined;
   /** Hands leadership to another node if this one leads, stops the node, and closes the client. */
   readonly close: () => Promise<void>;

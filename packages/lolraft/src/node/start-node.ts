@@ -54,7 +54,7 @@ export interface AppLifecycle extends Pick<AppKind, 'openApp' | 'dateOf' | 'rest
   readonly attach?: () => Promise<() => void>;
 }
 
-/** Errors that come from the app, so the read has reached it. */
+/** Errors that come from the app. They show that the barrier's read has reached the app. */
 const FROM_THE_APP: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'APP_FAILED',
   'APP_ERROR',

@@ -1,4 +1,4 @@
-/** Change this whenever the output of `canonicalState` changes. */
+/** The name of the compared format. Change it whenever the output of `canonicalState` changes. */
 export const CANONICAL_FORMAT = 'class-1';
 
 /** The state cannot be read in slices while commands change it, so only one within these limits is compared. */
@@ -19,7 +19,7 @@ export function canonicalState(state: unknown): Uint8Array {
   return new Uint8Array(MAX_CHARACTERS);
 }
 
-/** Each method returns false once the state is over a limit. */
+/** Writes a state as canonical text. Each method returns false once the state is over a limit. */
 class CanonicalWriter {
   text = '';
   #values = 0;

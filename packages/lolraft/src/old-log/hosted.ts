@@ -85,7 +85,7 @@ export function hostClass(instance: object, log: (line: string) => void): Hosted
   };
 }
 
-/** A thrown error becomes a response, because every node with the same code throws the same one. */
+/** Applies a command. A thrown error becomes a response, because every node with the same code throws the same one. */
 function applyCommand(app: ClassApp, command: unknown, context: CommandContext, warn: Warn): unknown {
   try {
     return app.apply(command, context);

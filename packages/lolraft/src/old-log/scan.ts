@@ -2,7 +2,7 @@ import { isContainer, nonJsonKind, type Path } from './values.js';
 
 export interface Finding {
   readonly path: Path;
-  /** Such as `a Map` or `NaN`. */
+  /** What the value is, such as `a Map` or `NaN`. */
   readonly kind: string;
 }
 

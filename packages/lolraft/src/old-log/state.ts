@@ -23,7 +23,7 @@ export interface DecodedState {
 
 interface Stored {
   readonly state?: unknown;
-  /** Only older releases read it, which may follow after a rollback. */
+  /** The keys of the initial state. Only older releases read them, and one may run again after a rollback. */
   readonly initialKeys?: Keys | undefined;
   readonly shared?: readonly (readonly [Path, Path])[] | undefined;
   readonly unset?: readonly UnsetFields[] | undefined;

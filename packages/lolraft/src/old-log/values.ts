@@ -29,7 +29,7 @@ export function replaceAt(root: unknown, path: Path, part: unknown): unknown {
   return root;
 }
 
-/** Such as `state.orders[3].at`. */
+/** Formats a path for a message, such as `state.orders[3].at`. */
 export function pathText(root: string, path: Path): string {
   return root + path.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key.slice(0, 64)}`)).join('');
 }

@@ -38,7 +38,7 @@ export interface Instance<C, R, Q, A> {
 /** The open instances of all nodes in this process. A drill must not install its backup in a node that serves. */
 const inUse = new WeakSet<RaftApp>();
 
-/** A function with an `apply` of its own is a class app with static members. */
+/** Whether `app` is a factory. A function with an `apply` of its own is a class app with static members. */
 export function isFactory(app: unknown): app is RaftAppFactory<unknown, unknown> {
   return typeof app === 'function' && app.apply === Function.prototype.apply;
 }
@@ -68,7 +68,7 @@ export async function openInstance<C, R, Q, A>(
   try {
     const app = await factory({
       group,
-      // An app without files must also run where nothing can be written.
+      // The folder is created lazily, because an app without files must also run where nothing can be written.
       get folder() {
         mkdirSync(folder, { recursive: true, mode: 0o700 });
         return folder;

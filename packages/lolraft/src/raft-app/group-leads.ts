@@ -19,7 +19,7 @@ export function groupLeads(
   const all: Work[] = [];
   const give = (id: GroupId, work: Work): void => {
     const ofGroup = (lead: Lead): unknown => work({ ...lead, group: id });
-    // Reports name the function.
+    // The wrapper takes the name of `work`, because reports name the function.
     host.group(id).lead(Object.defineProperty(ofGroup, 'name', { value: work.name }));
   };
   host.events.on('groupChanged', ({ group, change }) => {

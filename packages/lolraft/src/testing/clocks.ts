@@ -3,7 +3,7 @@ import timers from 'node:timers';
 import type { AppClock } from '@lolraft/app/internal';
 import type { Clock, Timer } from '@lolraft/raft-core';
 
-/** Read at import, before a test replaces them with fake timers. */
+/** The real timer functions, read at import, before a test replaces them with fake timers. */
 export const realTimers = {
   setImmediate: timers.setImmediate,
   setTimeout: timers.setTimeout,
@@ -24,7 +24,7 @@ export class EventLoop {
     });
   }
 
-  /** The loop is not idle before this real I/O has ended, so that it takes no time of the cluster. */
+  /** Keeps the loop busy until the real I/O of `work` has ended, so that the I/O takes no time of the cluster. */
   hold<T>(work: Promise<T>): Promise<T> {
     const ended: Promise<unknown> = Promise.allSettled([work]).then(() => this.#held.delete(ended));
     this.#held.add(ended);

@@ -20,11 +20,11 @@ import { Nodes } from './nodes.js';
 import { type DeploySettings, DeployTrial } from './deploys/deploy-trial.js';
 
 export interface ClusterSettings {
-  /** Milliseconds since 1970. */
+  /** The initial date, in milliseconds since 1970. */
   readonly now: number;
   readonly seed: string;
   readonly sqlite: string | undefined;
-  /** Real milliseconds. */
+  /** The timeout of a call, in real milliseconds. */
   readonly timeout: number;
   readonly log: (line: string) => void;
 }
@@ -42,16 +42,16 @@ export class Cluster {
   readonly nodes: Nodes;
   /** The clock of the app. */
   readonly clock: AppTestClock;
-  /** Called when the state may have changed, and at the end. */
+  /** The functions to call when the state may have changed, and when the cluster closes. */
   readonly listeners = new Set<() => void>();
-  /** Closed when the cluster closes. */
+  /** The clients to close when the cluster closes. */
   readonly clients = new Set<{ close(): Promise<void> }>();
-  /** Shared by all nodes. */
+  /** The app's handlers, cron jobs and work of `lead`, shared by all nodes. */
   workers: Workers;
   readonly #settings: ClusterSettings;
   readonly #trial = new DeployTrial();
   readonly #loop = new EventLoop();
-  /** Set inside of handlers, cron jobs and the work of `lead`. */
+  /** Marks the async context of handlers, cron jobs and the work of `lead`. */
   readonly #inBackground = new AsyncLocalStorage<true>();
   /** The running handlers and cron jobs. */
   readonly #running = new Set<{ readonly name: string; readonly done: Promise<unknown> }>();
@@ -110,7 +110,7 @@ export class Cluster {
     return this.nodes.run(send());
   }
 
-  /** A later deploy repeats it. */
+  /** Records a query, so that a later deploy can repeat it. */
   recordQuery(payload: Uint8Array): void {
     if (!isMessage(payload)) return;
     const { header, input } = decodeMessage<Request>(payload);
@@ -241,7 +241,7 @@ export class Cluster {
     };
   }
 
-  /** Returns the error if the new code has not come into force. */
+  /** Restarts all nodes with the new code. Returns the error if that code has not come into force. */
   async #upgrade(): Promise<AppTestError | undefined> {
     try {
       await this.nodes.restartAll('with the new build');
@@ -319,7 +319,7 @@ export class Cluster {
       }
       this.#throwViolation();
     });
-    // The caller gets the error.
+    // The queue ignores a failure, because the caller gets the error.
     this.#queue = Promise.allSettled([result]);
     return result;
   }
@@ -341,7 +341,7 @@ export class Cluster {
   }
 }
 
-/** A node refuses such a build too, but only a test has the remedy of starting with it. */
+/** The error for a build of another version. A node refuses it too, but only a test can start with it instead. */
 function versionError(app: DeclaredApp, { machine }: Replica): AppTestError | undefined {
   const { lastVersion = 1 } = machine.meta.manifest ?? {};
   const { lastVersion: own = lastVersion } = versionOf(app);

@@ -27,7 +27,7 @@ export class Comparison {
     return this.#recent.size;
   }
 
-  /** Called after a node has applied an entry, also at a replay. */
+  /** Records a node's response and state after it has applied an entry, also at a replay. */
   record(label: string, instance: Instance, step: Step, response: Uint8Array): void {
     const first = this.#responses.get(step.index);
     if (first === undefined) {

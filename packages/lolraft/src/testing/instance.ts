@@ -31,14 +31,14 @@ export interface Step {
   /** `other` is an entry that runs no code of the app. */
   readonly kind: 'command' | 'timer' | 'other';
   readonly name: string;
-  /** Encoded. */
+  /** The encoded input. */
   readonly input: string;
 }
 
 export interface InstanceOptions extends Omit<ReplicaOptions, 'guard'> {
   /** Whether the app runs as one shard that has all keys. */
   readonly isSharded?: boolean;
-  /** Gets the commands. */
+  /** Records the commands that the instance gets. */
   readonly calls?: UsedCalls | undefined;
 }
 
@@ -121,7 +121,7 @@ export class Instance {
       shard.importKeys({ from, to: next }, bytes);
       from = next;
     }
-    // An import makes earlier evaluations stale. This one is in no log, so the leader's changes must still apply.
+    // An import makes earlier evaluations stale. This import is in no log, so the leader's changes must still apply.
     machine.meta = { ...machine.meta, base };
     shard.servingChanged(ALL_KEYS);
   }
@@ -132,8 +132,8 @@ export class Instance {
   }
 
   /**
-   * For a log of calls, whose schemas can change without a new version. No migration then checks
-   * the waiting timers and effects.
+   * Checks the waiting timers and effects of a log of calls. Its schemas can change without a new version, and no
+   * migration then checks those tasks.
    * @throws {AppTestError} `MIGRATION_FAILED`
    */
   checkTasks(): void {
@@ -183,7 +183,7 @@ export class Instance {
   }
 }
 
-/** The input is undefined if an entry with changes has left it out, and for an operator's SQL. */
+/** Decodes an entry. Its input is undefined if an entry with changes has left it out, and for an operator's SQL. */
 function readCall(payload: Uint8Array): { readonly entry: Entry; readonly input: string | undefined } {
   const { header: entry, input: body } = decodeMessage<Entry>(payload);
   if (!hasChanges(payload)) return { entry, input: body };

@@ -43,7 +43,7 @@ export abstract class NodeSet<Instance extends object> {
   /** The nodes that run, by id. */
   protected readonly running = new Map<string, Node<Instance>>();
   readonly #members: readonly Member[];
-  /** A node reports the index of its snapshot before its app has read it. */
+  /** The instances that have their state. A node reports the index of its snapshot before its app has read it. */
   protected readonly installed = new WeakSet<Instance>();
   #isClosed = false;
 

@@ -135,7 +135,7 @@ interface Run {
   readonly commands: number;
 }
 
-/** Begins before the snapshot if the log still has all entries, and the code still has the rules for them. */
+/** Replays the log. It begins before the snapshot if all entries remain, and the code still has the rules for them. */
 async function replayAll(data: StoredData, app: DeclaredApp, options: RunOptions): Promise<Run> {
   const { snapshot, isComplete } = data;
   if (snapshot !== undefined && isComplete) {

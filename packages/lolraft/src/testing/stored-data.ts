@@ -39,10 +39,10 @@ export interface StoredData {
 
 const SNAPSHOTS = 'snapshots';
 const BATCH_BYTES = 256 * 1024;
-/** A running node may delete a file while it is copied. */
+/** Attempts to copy a data directory, because a running node may delete a file while it is copied. */
 const COPY_ATTEMPTS = 3;
 
-/** Never changes `source`. @throws {RaftError} if it is not lol data, or is corrupt. */
+/** Opens the data at `source`, and never changes it. @throws {RaftError} if it is not lol data, or is corrupt. */
 export async function openData(source: string, cluster?: string): Promise<StoredData> {
   if (/^s3:\/\//i.test(source)) return openLatestPoint(source, cluster);
   const info = await stat(source).catch((error: unknown) => {
@@ -120,7 +120,7 @@ async function openSnapshot(
   return { snapshot: { index, term, time, sessions, read }, configuration };
 }
 
-/** Opening a store writes to it, so a copy is opened. */
+/** Opens a copy of a data directory, because opening a store writes to it. */
 async function openCopy(directory: string): Promise<StoredData> {
   const format = await existingFormat(directory);
   const names = await readdir(directory);

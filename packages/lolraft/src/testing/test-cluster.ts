@@ -43,7 +43,7 @@ type ClusterFor<A> = unknown extends A
 
 const OPTIONS: OptionNames<TestClusterOptions> = { now: true, seed: true, timeout: true, log: true, sqlite: true };
 const DEFAULT_NOW = Date.UTC(2030, 0, 1);
-/** Below the 5 seconds after which Vitest and Jest end a test, so that the user sees the reason. */
+/** This timeout is below the 5 seconds after which Vitest and Jest end a test, so that the user sees the reason. */
 const DEFAULT_TIMEOUT = 4_000;
 const MAX_TIMEOUT = 2 ** 31 - 1;
 
@@ -58,14 +58,14 @@ export function testCluster<A extends DeclaredApp>(
   app: A,
   options?: OptionsInput<TestClusterOptions>,
 ): Promise<TestCluster<A>>;
-/** The same for the result of `shardApp`. The rules of shards apply, and one node moves its keys after each write. */
+/** Starts a test cluster of a sharded app. The rules of shards apply, and one node moves its keys after each write. */
 export function testCluster<A extends DeclaredApp>(
   app: AppWithKeys<A>,
   options?: OptionsInput<Omit<TestClusterOptions, 'sqlite'>>,
 ): Promise<ShardedTestCluster<A>>;
 /**
- * The same for a function that makes a `RaftApp`, as `start` takes it. After each call, the three nodes are compared
- * with each other, and with an instance that has installed a snapshot.
+ * Starts a test cluster from the factory of a `RaftApp`, as `start` takes it. After each call, the three nodes are
+ * compared with each other, and with an instance that has installed a snapshot.
  */
 export function testCluster<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
   app: RaftAppFactory<C, R, Q, A, GroupContext>,

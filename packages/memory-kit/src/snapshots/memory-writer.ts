@@ -25,7 +25,7 @@ export class MemorySnapshotWriter implements SnapshotWriter {
   readonly #tag: SnapshotTag;
   readonly #path: string;
   readonly #store: WriterStore;
-  /** `#written` bytes in total. Concatenated when the writer ends. */
+  /** The chunks so far, `#written` bytes in total. They are concatenated when the writer ends. */
   #chunks: Uint8Array[];
   #written: number;
   #state: 'open' | 'busy' | 'failed' | 'ended' = 'open';

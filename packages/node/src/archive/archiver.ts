@@ -54,7 +54,7 @@ import { SwitchBackup } from './switch-backup.js';
 
 /** Milliseconds that a shutdown waits for the last upload of the log. */
 const FLUSH_TIMEOUT = 3_000;
-/** Milliseconds that it waits for pending writes before that. Without a majority, they never end. */
+/** Milliseconds that a shutdown waits for pending writes before its last upload. Without a majority, they never end. */
 const SETTLE_TIMEOUT = 1_000;
 const SETTLE_POLL = 5;
 const BARRIER_TIMEOUT = 10_000;
@@ -79,7 +79,7 @@ interface Work {
 interface MemberWork extends Work {
   readonly group: RaftGroup;
   readonly check: MemberCheck;
-  /** Undefined with shards. */
+  /** Tracks how far the archived log lags. Undefined with shards. */
   readonly lag: LogLag | undefined;
 }
 
@@ -100,7 +100,7 @@ export class Archiver {
   #member: MemberWork | undefined;
   #term: TermWork | undefined;
   #replayStart = new ReplayStart(0, 0);
-  /** Undefined unless the node runs groups beside `main`. */
+  /** Writes the lists of the groups. Undefined unless the node runs groups beside `main`. */
   readonly #lists: TermLists | undefined;
   #host: RaftHost | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -180,7 +180,7 @@ export class Archiver {
     member?.stop.abort();
   }
 
-  /** Call it after the host has closed. If all nodes stop, this one may have led a term after `close`. */
+  /** Lists the groups after the host has closed. If all nodes stop, this node may have led a term after `close`. */
   async listLastTerm(): Promise<void> {
     const stored = this.#lists
       ?.storeAfterClose(AbortSignal.timeout(FLUSH_TIMEOUT))
@@ -222,7 +222,7 @@ export class Archiver {
     return this.#member?.group !== group || this.#member?.key !== historyOf(host.clusterId, group?.log.lastTerm ?? 0);
   }
 
-  /** The new check does not run yet. */
+  /** Stops the present work, and creates that of a member anew. Its `MemberCheck` does not run yet. */
   #replaceMember(host: RaftHost, origin?: Origin): void {
     const group = this.#runningGroup;
     this.#member?.stop.abort();
@@ -261,7 +261,7 @@ export class Archiver {
     this.report.logNew();
   }
 
-  /** @param end that of the upload of the present term, if it has begun. */
+  /** Updates the lag, and stores a late log. @param end the end of the present term's upload, if it has begun. */
   #trackLag({ group, stop, check, lag }: MemberWork, end: number | undefined): void {
     if (lag === undefined) return;
     const { schedule, log } = this.#options;
@@ -349,7 +349,7 @@ export class Archiver {
   }
 }
 
-/** Rule 6. Resolves with whether the writes that the group took here have ended and are applied. */
+/** Rule 6: stops taking commands. Resolves with whether the writes that the group took here ended and are applied. */
 async function endWrites(group: RaftGroup): Promise<boolean> {
   group.endCommands();
   const clock = systemClock();
@@ -379,7 +379,7 @@ function sourceOf(
   };
 }
 
-/** The error of a snapshot or a shard may quote keys and values, and a problem is shown without a token. */
+/** Hides the errors of `save`: they may quote keys and values, and a problem is shown without a token. */
 function withoutAppData(source: BackupSource, log: Log): BackupSource {
   return {
     ...source,

@@ -20,7 +20,7 @@ const DAY = 86_400_000;
 const RESTART_BACKOFF = { free: 5, min: 5_000, max: 7_200_000 } as const;
 
 export interface BackupSource {
-  /** A backup of the present state. Only one of shards calls `onSaved`. */
+  /** A backup of the present state. Only a backup of shards calls `onSaved`. */
   save(
     signal: AbortSignal,
     options?: { readonly onSaved?: (headers: readonly ResourceHeader[]) => void },
@@ -41,10 +41,10 @@ export class Backups {
   verified: Backup | undefined;
   readonly #deps: ArchiveDeps;
   readonly #source: BackupSource;
-  /** Undefined with shards. */
+  /** The upload of the log. Undefined with shards. */
   readonly #log: LogUpload | undefined;
   readonly #foreignCheck: ForeignCheck;
-  /** The newest first. */
+  /** The backups of the history, the newest first. */
   #backups: readonly Backup[] = [];
   readonly #damaged = new Set<string>();
   #nextAuditAt = 0;
@@ -80,7 +80,7 @@ export class Backups {
   async #isDue(): Promise<boolean> {
     const [newest] = this.#backups;
     if (newest?.version !== this.#source.version() || this.#isBroken || this.#foreignCheck.needsBackup) return true;
-    // A wrong clock may have dated it in the future.
+    // A wrong clock may have dated the backup in the future.
     const age = Math.abs(Date.now() - newest.date);
     return (
       age >= this.#deps.schedule.every ||
@@ -146,7 +146,7 @@ export class Backups {
         for (let part = first; part.done !== true; part = await parts.next()) yield part.value.bytes;
         if (!signal.aborted && hasGoneBack(earlier ?? [], shards)) onDivergence();
         signal.throwIfAborted();
-        // Before the backup exists, so that none lacks them.
+        // The positions are stored before the backup exists, so that no backup lacks them.
         if (shards.length > 0) await putPositions(archive, backup, shards, await ownLog.newEntry(signal), signal);
       }
       addOwn(backup);

@@ -135,7 +135,7 @@ export class BootstrapCheck {
     return undefined;
   }
 
-  /** A mount that is missing looks like a new archive. */
+  /** Checks that the archive's folder is mounted, because a missing mount looks like a new archive. */
   async #checkMounted(location: string): Promise<void> {
     const folder = this.restoreIfEmpty ? location : path.dirname(location);
     await access(folder).catch((error: unknown) => {
@@ -147,7 +147,7 @@ export class BootstrapCheck {
     });
   }
 
-  /** Older builds record no name, so the addresses of the members identify their clusters. */
+  /** Whether a backup may have one of `members`. Older builds record no name, so addresses identify their clusters. */
   async #mayHaveMember({ name }: Backup, signal: AbortSignal): Promise<boolean> {
     const { archive, members } = this.#options;
     try {
@@ -159,7 +159,10 @@ export class BootstrapCheck {
     }
   }
 
-  /** Only `members` are known to be empty. The cluster may have grown beyond them, or be another one of this name. */
+  /**
+   * Refuses a point with voters outside `members`, because only those are known to be empty. The cluster may have grown
+   * beyond them, or be another one of this name.
+   */
   #checkVoters({ history, voters }: RestorePoint): void {
     const { members, isDrill } = this.#options;
     const others = voters.filter((voter) => !members.some(({ id }) => id === voter));

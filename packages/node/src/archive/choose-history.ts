@@ -88,7 +88,7 @@ export function areRelatives(a: ListedHistory, b: ListedHistory): boolean {
 export const isWithin = (point: Point, limits: Point): boolean =>
   point.index <= limits.index && point.date <= limits.date;
 
-/** The record's date counts too: if the backups of that time were pruned, the parent's state is no substitute. */
+/** Whether a history began by the point. Its record counts too: the parent's state cannot replace pruned backups. */
 function hasBegun({ backups, record }: History, limits: Point): boolean {
   if (backups.some((backup) => isWithin(backup, limits))) return true;
   return limits.index === Infinity && (record?.date ?? Infinity) < limits.date;
@@ -116,7 +116,7 @@ function meaningsOf(chain: readonly History[], limits: Point, isExact: boolean):
   return [newest, ...covering, ...withSlowChild];
 }
 
-/** If so, one of the two clocks was wrong. */
+/** Whether a history is dated before the end of its parent. If so, one of the two clocks was wrong. */
 function beganBeforeParentEnded(history: History | undefined): boolean {
   const record = history?.record;
   return record?.parent !== undefined && record.date < record.parent.end.date - MAX_SKEW;

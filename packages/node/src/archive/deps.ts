@@ -10,7 +10,7 @@ export interface ArchiveDeps {
   readonly report: ArchiveReport;
   readonly group: RaftGroup;
   readonly history: string;
-  /** Fires when that work ends. */
+  /** Fires when the work for the history or the term ends. */
   readonly signal: AbortSignal;
 }
 
@@ -29,7 +29,7 @@ const clock = systemClock();
 
 export const sleep = (milliseconds: number, signal: AbortSignal): Promise<void> => waitFor(clock, milliseconds, signal);
 
-/** Its message continues "the archive LOCATION". */
+/** An error that is reported as it is. Its message continues "the archive LOCATION". */
 export class ArchiveProblem extends Error {
   readonly code = 'ARCHIVE_PROBLEM';
 }

@@ -9,7 +9,7 @@ export interface EntryId {
   readonly index: number;
   readonly term: number;
   readonly time: number;
-  /** A snapshot does not have that of its last entry. */
+  /** The entry's checksum, if known. A snapshot does not have the checksum of its last entry. */
   readonly checksum?: number | undefined;
 }
 
@@ -27,12 +27,12 @@ export interface EntryName {
 export const tagOf = ({ term, time, checksum }: EntryId): string =>
   crc32([term, time, checksum].join()).toString(16).padStart(8, '0');
 
-/** For two entries with one index. */
+/** Whether two entries with one index are the same. A missing checksum matches any. */
 export function isSameEntry(a: EntryId, b: EntryId): boolean {
   return a.term === b.term && a.time === b.time && (a.checksum ?? b.checksum) === (b.checksum ?? a.checksum);
 }
 
-/** Within one log, neither the term nor the log time ever falls. */
+/** Whether `earlier` can precede `later` in one log, in which neither the term nor the log time ever falls. */
 export function mayPrecede(earlier: EntryId, later: EntryId): boolean {
   return earlier.term <= later.term && earlier.time <= later.time;
 }

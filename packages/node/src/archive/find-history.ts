@@ -5,7 +5,7 @@ import { parseBranch } from './forks.js';
 import { endsText, type History, historyText, type ListedHistory, listRecords, withEnds } from './histories.js';
 import type { Point } from './parts.js';
 
-/** Those with this name, id, start of an id, or branch. @throws {InvalidArgumentError} if there is none. */
+/** The histories with this name, id, start of an id, or branch. @throws {InvalidArgumentError} if there is none. */
 export async function listHistories(archive: Archive, cluster?: string, signal?: AbortSignal): Promise<History[]> {
   const choice = { cluster: parseBranch(cluster)?.history ?? cluster };
   return await withEnds(archive, requireCandidates(archive, await listRecords(archive, signal), choice), signal);

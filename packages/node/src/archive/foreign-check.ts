@@ -29,20 +29,20 @@ export interface ForeignCheckOptions {
   readonly onDivergence: () => void;
 }
 
-/** It runs for one term of the leader. */
+/** Looks for the parts of a clone in the history, during one term of the leader. */
 export class ForeignCheck {
   readonly onDivergence: () => void;
   readonly ownLog: OwnLog;
-  /** See rule 3. */
+  /** Whether a backup of shards is due at once: see rule 3. */
   needsBackup = false;
   readonly #deps: ArchiveDeps;
   readonly #options: ForeignCheckOptions;
   /** By name, the indexes of the parts that need no check. */
   readonly #known = new Map<string, number>();
-  /** Nor do those up to this index. */
+  /** The parts up to this index need no check. */
   #floor = -1;
   #hasBegun = false;
-  /** A time of `performance.now`. */
+  /** When pruning may resume (rule 2), as a time of `performance.now`. */
   #quietAt = 0;
 
   constructor(deps: ArchiveDeps, options: ForeignCheckOptions) {
@@ -67,10 +67,10 @@ export class ForeignCheck {
     if (!isOwn) this.#postponePruning();
   }
 
-  /** Call it before this leader stores a part. */
+  /** Records a part as this leader's own. Call it before the part is stored. */
   readonly addOwn = (part: Part): void => this.#remember(part);
 
-  /** Call it after this leader has stored a backup. */
+  /** Begins the wait of rule 3, if one is due. Call it after this leader has stored a backup. */
   onBackup(): void {
     if (this.needsBackup) this.#postponePruning();
     this.needsBackup = false;
@@ -123,7 +123,7 @@ export class ForeignCheck {
   }
 }
 
-/** Its index is then a sequence number. */
+/** Whether a part is a backup of shards, whose index is a sequence number. */
 const isOfShards = (part: Part): boolean => 'version' in part && part.version === SHARDS;
 
 /** The first index of which a part knows something: that of its link, for a segment. */

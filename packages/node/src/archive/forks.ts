@@ -32,7 +32,7 @@ export interface BranchName extends EntryName {
   readonly history: string;
 }
 
-/** Undefined if the choice of a cluster names no branch. */
+/** Parses the choice of a cluster as HISTORY@INDEX-TAG. Undefined if it names no branch. */
 export function parseBranch(cluster: string | undefined): BranchName | undefined {
   const [, history, index, tag = ''] = BRANCH.exec(cluster ?? '') ?? [];
   return history === undefined ? undefined : { history, index: Number(index), tag };
@@ -57,7 +57,7 @@ export async function hasFork(archive: Archive, parts: Parts, signal?: AbortSign
   return (await readTree(archive, parts, signal)).hasFork;
 }
 
-/** Reads all of the log. @param parts all of one history. */
+/** Finds the first fork, for which it reads all of the log. @param parts all of one history. */
 export async function readFork(archive: Archive, parts: Parts, signal?: AbortSignal): Promise<Fork | undefined> {
   const levels = (await readTree(archive, parts, signal)).levels();
   const position = levels.findIndex((nodes) => nodes.length > 1);
@@ -81,7 +81,7 @@ export async function readFork(archive: Archive, parts: Parts, signal?: AbortSig
   return { index, common, branches, hasStrayEntries };
 }
 
-/** The result returns the first intact one of some backups. It reads each at most once. */
+/** Returns a function that finds the first intact one of some backups. It reads each backup at most once. */
 function intactFinder(
   archive: Archive,
   signal?: AbortSignal,
@@ -104,7 +104,7 @@ function intactFinder(
   };
 }
 
-/** Of nodes at one cut. Without the bytes of two of them, only their last entries are known to differ. */
+/** The first index at which the nodes of one cut differ. Without the bytes of two, only their last entries count. */
 async function firstDifference(archive: Archive, rivals: readonly LogNode[], signal?: AbortSignal): Promise<number> {
   const segments = rivals.flatMap((node) => node.segments.slice(0, 1));
   const from = Math.max(0, ...segments.map(({ first }) => first));
@@ -175,7 +175,7 @@ export async function readBranch(
 }
 
 /**
- * The result says whether a branch has an entry. One behind the fork must be intact for that.
+ * Returns a test of whether a branch has an entry. An entry after the fork must be intact to pass.
  * @param parts all of the history.
  * @param branch the result of `readBranch`.
  */
@@ -194,7 +194,7 @@ export async function entryTestOf(
   };
 }
 
-/** Continues "the history ID". */
+/** Describes a fork, in a text that continues "the history ID". */
 export function forkText({ index, common, branches, hasStrayEntries }: Fork): string {
   const choices = branches.map(({ name, end }) => `${name}, up to ${pointText(end)}`).join('; ');
   return [

@@ -60,7 +60,7 @@ interface Job {
   failure?: { readonly since: number; readonly cause: string } | undefined;
 }
 
-/** It has only the code of the error, because the message of a snapshot's error may have data of the app. */
+/** The cause of a failure as text. It has only the error's code, because a snapshot's error may quote app data. */
 function causeOf(error: unknown): string {
   if (!(error instanceof RaftError)) return ': read the log';
   const { code } = error;
@@ -68,7 +68,7 @@ function causeOf(error: unknown): string {
   return `, because of ${code}: ${isRefused ? 'give each node a credential with the role admin' : 'read the log'}`;
 }
 
-/** The work of one term. */
+/** Backs up the groups other than `main`, during one term of the leader. */
 export class GroupBackups {
   readonly #deps: ArchiveDeps;
   readonly #source: GroupSource;
@@ -78,11 +78,11 @@ export class GroupBackups {
   readonly #jobs = new Map<GroupId, Job>();
   readonly #examining = new Semaphore(CONCURRENCY);
   readonly #saving = new Semaphore(CONCURRENCY);
-  /** For groups that have failed, because each may take a timeout. */
+  /** A separate limit for groups that have failed, because each may take a timeout. */
   readonly #retrying = new Semaphore(CONCURRENCY);
   readonly #firstRound = Promise.withResolvers<undefined>();
   readonly #startedAt = performance.now();
-  /** Of each group, the newest first. */
+  /** The backups of each group, the newest first. */
   #backups = new Map<GroupId, ScheduledBackup[]>();
   /** Of each group, the newest backup that was read back since its last pruning. */
   readonly #verified = new Map<GroupId, ScheduledBackup>();
@@ -108,17 +108,17 @@ export class GroupBackups {
     return dates.length === 0 ? undefined : Math.max(0, Date.now() - dates.reduce((a, b) => Math.min(a, b)));
   }
 
-  /** A history can be restored once it has a backup of `main`, so that one waits for the groups. */
+  /** Lets a backup of `main` wait for the first attempt at each group, because it makes the history restorable. */
   untilFirstRound(): Promise<unknown> {
     return waitAtMost(systemClock(), this.#firstRound.promise, FIRST_ROUND_TIMEOUT, this.#deps.signal);
   }
 
-  /** Never rejects, because the log must not wait for a list that fails. `run` repeats it, and reports that. */
+  /** Stores the term's list. Never rejects, as the log must not wait for it. `run` retries, and reports a failure. */
   async listTerm(): Promise<void> {
     await this.#list().catch((err: unknown) => this.#log.debug({ err }, 'the groups are not listed yet'));
   }
 
-  /** Ends when the signal fires. */
+  /** Lists, saves and prunes the groups until the signal fires. */
   async run(foreignCheck: ForeignCheck): Promise<void> {
     const { report, schedule, signal } = this.#deps;
     const setProblem = (text: string | undefined): void => {
@@ -164,7 +164,7 @@ export class GroupBackups {
     this.#hasRun = true;
   }
 
-  /** Each list gets a new entry, because clones can begin a term with equal ones. The first precedes its upload. */
+  /** Stores a list at a new entry, as clones can begin a term with equal ones. The first list precedes its upload. */
   async #list(): Promise<void> {
     const { schedule, signal } = this.#deps;
     const upload = this.#upload;
@@ -197,7 +197,7 @@ export class GroupBackups {
     return others;
   }
 
-  /** A backup that has vanished is due again afterwards. */
+  /** Lists the backups in the archive again, so that one that has vanished becomes due. */
   async #audit(): Promise<void> {
     const { archive, history, schedule, signal } = this.#deps;
     const startedAt = performance.now();
@@ -206,7 +206,7 @@ export class GroupBackups {
     this.#nextAuditAt = performance.now() + Math.max(checkIntervalOf(schedule), pauseAfter(startedAt));
   }
 
-  /** A failure delays no backup. */
+  /** Prunes if that is due, and only records a failure, so that it delays no backup. */
   async #tryPruning(foreignCheck: ForeignCheck): Promise<void> {
     const { schedule } = this.#deps;
     if (!schedule.prune || !foreignCheck.mayPrune || performance.now() < this.#nextPruningAt) return;
@@ -219,7 +219,7 @@ export class GroupBackups {
     }
   }
 
-  /** Rule 3. */
+  /** Rule 3. Deletes the expired backups of the groups. */
   async #prune(foreignCheck: ForeignCheck): Promise<void> {
     const { archive, history, signal } = this.#deps;
     const startedAt = performance.now();
@@ -240,7 +240,7 @@ export class GroupBackups {
     }
   }
 
-  /** The oldest first. */
+  /** The backups of a group that may be deleted, the oldest first. */
   #expiredOf(id: GroupId): ScheduledBackup[] {
     const { schedule } = this.#deps;
     const [backups, listed] = [this.#of(id), this.#lister.list?.groups.get(id)];
@@ -270,7 +270,7 @@ export class GroupBackups {
     return job.dueAt === Infinity ? job.isStored && this.#isOld(id) : performance.now() >= job.dueAt;
   }
 
-  /** A wrong clock may have dated the backup in the future. */
+  /** Whether the schedule calls for a new backup. A wrong clock may have dated the last one in the future. */
   #isOld(id: GroupId, delay = 0): boolean {
     return Math.abs(Date.now() - (this.#of(id)[0]?.date ?? -Infinity)) >= this.#deps.schedule.every + delay;
   }
@@ -308,7 +308,7 @@ export class GroupBackups {
         markSaved();
         return;
       }
-      // It follows the snapshot, so a restore to a date or an entry gets no later write.
+      // The entry follows the snapshot, so a restore to a date or an entry gets no later write.
       const entry = await this.#upload.storeNewEntry();
       const stamp = { index: entry.index, tag: tagOf(entry), date: Date.now() };
       const backup = newGroupBackup(history, id, stamp, schedule.every);
@@ -318,12 +318,12 @@ export class GroupBackups {
       await archive.put(backup.name, throttled(bytes(), signal), signal);
       await verifyGroupBackup(id, throttled(archive.get(backup.name, signal), signal)).catch(async (error: unknown) => {
         this.#forget(backup, id);
-        // An audit lists it again, so its age must not end the attempts.
+        // An audit lists the backup again, so its age must not end the attempts.
         job.changedAt ??= -Infinity;
         if (isDamage(error) && schedule.prune) await archive.delete(backup.name, signal);
         throw error;
       });
-      // An audit may have listed it meanwhile.
+      // An audit may have listed the backup meanwhile.
       this.#forget(backup, id).unshift(backup);
       this.#verified.set(id, backup);
       markSaved();
@@ -333,7 +333,7 @@ export class GroupBackups {
     }
   }
 
-  /** Never rejects. */
+  /** Saves a group when its turn comes. Never rejects. */
   async #saveLater(client: RaftClient, id: GroupId, job: Job): Promise<void> {
     job.isSaving = true;
     await this.#attempt(job.failure ? this.#retrying : this.#saving, id, job, () => this.#save(client, id, job));

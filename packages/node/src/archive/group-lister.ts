@@ -27,7 +27,7 @@ import type { LogUpload } from './log-upload.js';
 
 /** What a node knows of the groups of its cluster. */
 export interface GroupSource {
-  /** Undefined while the node starts. */
+  /** The node's own client. Undefined while the node starts. */
   client(): RaftClient | undefined;
   /** All used names, each with `deleted`, `removed`, the voters and app version of this node's replica, or ''. */
   names(): Promise<ReadonlyMap<GroupId, string>>;
@@ -37,16 +37,16 @@ export interface GroupSource {
 export class GroupLister {
   readonly history: string;
   readonly term: number;
-  /** See rule 3. */
+  /** Whether a census has found all names and a complete restore. See rule 3. */
   isSurveyed = false;
-  /** The last one in the archive. */
+  /** The last list in the archive. */
   list: GroupList | undefined;
   readonly #archive: Archive;
   readonly #source: GroupSource;
   /** What a census has found. A name without a state was only seen at another node. */
   readonly #found = new Map<GroupId, ListedState | undefined>();
   readonly #turn = new Semaphore(1);
-  /** That of `list`, if it is of this term, and no later one may have been stored. */
+  /** The object of `list` in the archive, if it is of this term, and no later list may have been stored. */
   #part: ListPart | undefined;
 
   constructor(archive: Archive, source: GroupSource, history: string, term: number) {
@@ -93,7 +93,7 @@ export class GroupLister {
     [this.#part, this.list] = [part, list];
   }
 
-  /** A list that has vanished or is damaged is due again afterwards. */
+  /** Reads the last list back, so that one that has vanished or is damaged becomes due again. */
   async audit(signal: AbortSignal): Promise<void> {
     const part = this.#part;
     if (part !== undefined && (await readList(this.#archive, part, signal)) === undefined) this.#part = undefined;
@@ -146,7 +146,7 @@ export class TermLists {
   /** As `LogUpload.flush`. If this node has led the term of its last entry, it also lists the groups. */
   async flush({ group, history, signal }: ArchiveDeps, upload: LogUpload, knownEnd?: number): Promise<boolean> {
     const { appliedIndex } = group.status();
-    // It is read first, so that the upload has it.
+    // The entry is read first, so that the upload includes it.
     const entry =
       this.#lastApplied?.index === appliedIndex ? this.#lastApplied : await upload.ownLog.idOf(appliedIndex);
     const isStored = await upload.flush(knownEnd);
@@ -158,7 +158,7 @@ export class TermLists {
     this.#closing = {};
   }
 
-  /** The last upload has gone into this history. */
+  /** Records the history that the last upload has gone into. */
   noteFlushed(history: string): void {
     if (this.#closing !== undefined) this.#closing.history = history;
   }

@@ -42,13 +42,13 @@ export interface ListPart extends Stamp {
   readonly term: number;
 }
 
-/** `stored`: it needs a backup, also if it is lost. `ended`: it was deleted or removed. `unused`: it never began. */
+/** A group's state. `stored`: needs a backup, also if lost. `ended`: was deleted or removed. `unused`: never began. */
 export type ListedState = 'stored' | 'ended' | 'unused';
 
 export interface GroupList {
-  /** Whether it has all names of its cluster, and the cluster's own restore was complete. */
+  /** Whether the list has all names of its cluster, and the cluster's own restore was complete. */
   readonly isComplete: boolean;
-  /** `since` is the date of the first list with that state. */
+  /** The state of each group. `since` is the date of the first list with that state. */
   readonly groups: ReadonlyMap<GroupId, { readonly state: ListedState; readonly since: number }>;
 }
 
@@ -61,7 +61,7 @@ export function newGroupBackup(history: string, group: GroupId, stamp: Stamp, ev
   return { ...stamp, name, history, every, size: 0, version: '' };
 }
 
-/** Ignores other names. */
+/** Yields the objects in a folder whose names match `PART`, and ignores other names. */
 async function* partsIn(archive: Archive, folder: string, signal: AbortSignal | undefined) {
   for await (const name of archive.list(folder, signal)) {
     const [, escaped, date, index, tag = '', last] = PART.exec(name.slice(folder.length)) ?? [];
@@ -70,7 +70,7 @@ async function* partsIn(archive: Archive, folder: string, signal: AbortSignal | 
   }
 }
 
-/** Of each group, the newest first. */
+/** Lists the backups of each group, the newest first. */
 export async function listGroupBackups(
   archive: Archive,
   history: string,
@@ -94,7 +94,7 @@ export async function verifyGroupBackup(id: GroupId, bytes: AsyncIterable<Uint8A
   if (group !== id) throw new CorruptionError(`it is a backup of group ${group}`);
 }
 
-/** The newest first. That includes those of which only the marker is left. */
+/** Finds the lists of a history, the newest first, including those of which only the marker is left. */
 export async function findLists(archive: Archive, history: string, signal?: AbortSignal): Promise<ListPart[]> {
   const lists = new Map<string, ListPart>();
   for (const folder of [LISTS, MARKERS])
@@ -117,7 +117,7 @@ export async function putList(archive: Archive, part: ListPart, list: GroupList,
   await archive.put(markerOf(part), [Buffer.from('\n')], signal);
 }
 
-/** Undefined if it is damaged or gone, has the contents of another list, or a later format. */
+/** Reads a list. Undefined if it is damaged or gone, has the contents of another list, or a later format. */
 export async function readList(archive: Archive, part: ListPart, signal?: AbortSignal): Promise<GroupList | undefined> {
   let bytes: Buffer | undefined;
   try {
@@ -136,7 +136,10 @@ export function isSameList(a: GroupList | undefined, b: GroupList | undefined): 
   return a.groups.entries().every(([id, { state }]) => b.groups.get(id)?.state === state);
 }
 
-/** @param oldest the oldest backup of `main` that stays. A restore of it needs the last list before it. */
+/**
+ * Deletes the lists that no restore needs.
+ * @param oldest the oldest backup of `main` that stays. A restore of it needs the last list before it.
+ */
 export async function pruneLists(archive: Archive, oldest: Backup, signal: AbortSignal): Promise<void> {
   const lists = await findLists(archive, oldest.history, signal);
   const needed = lists.findIndex(({ index, date }) => index <= oldest.index && date <= oldest.date);

@@ -41,7 +41,7 @@ const DOUBTS = {
 } as const;
 
 export interface RestoredGroups {
-  /** Each has its true size. */
+  /** The backup of each group, with its true size. */
   readonly saved: ReadonlyMap<GroupId, GroupBackup>;
   readonly ended: readonly GroupId[];
   readonly missing: readonly GroupId[];
@@ -50,7 +50,7 @@ export interface RestoredGroups {
 }
 
 export interface ClusterPoint extends RestorePoint {
-  /** Undefined if the history has no object of groups, as one of 0.4.0. */
+  /** The groups other than `main`. Undefined if the history has no object of groups, as one of 0.4.0. */
   readonly groups?: RestoredGroups;
 }
 
@@ -93,7 +93,7 @@ export async function findClusterPoint(
   };
 }
 
-/** Applies the rules at the top. */
+/** Finds the groups at a restore point, by the rules at the top of this file. */
 export async function groupsAt(
   archive: Archive,
   point: Pick<RestorePoint, 'history' | 'index' | 'term' | 'hasEntry'>,
@@ -154,7 +154,7 @@ export async function groupsAt(
   return { saved, ended, missing, doubt };
 }
 
-/** The first that is intact, with its true size. */
+/** The first of the backups that is intact, with its true size. */
 async function intactBackup(
   archive: Archive,
   id: GroupId,

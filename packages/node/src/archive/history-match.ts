@@ -4,13 +4,13 @@ import type { MarkedHistory } from './own-history.js';
 import { COMPARED_SEGMENTS, newestParts, type OwnLog } from './own-log.js';
 import { lastSegments, listBackups } from './parts.js';
 
-/** Only this many of the newest are compared. */
+/** Only this many of the newest histories are compared. */
 const MAX_CANDIDATES = 8;
 
 export interface HistoryMatch {
   /** The history that has this node's log up to the highest index. An idle clone has an earlier part of it too. */
   readonly best: MarkedHistory | undefined;
-  /** The ids of those with another log. */
+  /** The ids of the histories with another log. */
   readonly foreign: readonly string[];
 }
 

@@ -9,17 +9,17 @@ const MAX_RECORD_BYTES = 64 * 1024;
 
 /** What stays the same when a cluster is restored. */
 export interface ClusterLabel {
-  /** A node that has only joined does not know it. */
+  /** The name of the cluster. A node that has only joined does not know it. */
   readonly name?: string | undefined;
-  /** A class app has none. */
+  /** The name of the app. A class app has none. */
   readonly app?: string | undefined;
 }
 
 export interface ParentLink {
   readonly history: string;
-  /** The random id of its record, if it had one. Another cluster may get the name of a deleted history. */
+  /** The random id of the parent's record, if it had one. Another cluster may get the name of a deleted history. */
   readonly id: string | undefined;
-  /** Its last index and date when the child began. */
+  /** The parent's last index and date when the child began. */
   readonly end: Point;
 }
 
@@ -30,7 +30,7 @@ export interface HistoryFacts extends ClusterLabel {
 }
 
 export interface HistoryRecord extends HistoryFacts {
-  /** One, unless a second member has known more than the first. Objects never change, so it has added one. */
+  /** The ids of the record's objects. Objects never change, so a member that knew more than the first has added one. */
   readonly ids: readonly string[];
 }
 
@@ -49,7 +49,7 @@ export async function putRecord(
   await archive.put(`histories/${history}/${id}`, [Buffer.from(`${crc32(json)} ${json}\n`)], signal);
 }
 
-/** Undefined if it is missing or damaged. The leader then writes another. @throws {UnknownEntryError} */
+/** Reads a record. Undefined if missing or damaged: the leader then writes another. @throws {UnknownEntryError} */
 export async function readRecord(
   archive: Archive,
   history: string,

@@ -17,9 +17,9 @@ const MAX_RETRY = 300_000;
 export interface LeaderOptions {
   readonly source: BackupSource;
   readonly ownLog: OwnLog;
-  /** Undefined with shards. */
+  /** The upload of the log. Undefined with shards. */
   readonly upload: LogUpload | undefined;
-  /** Undefined unless the node runs groups beside `main`. */
+  /** The backups of the other groups. Undefined unless the node runs groups beside `main`. */
   readonly groups?: GroupBackups | undefined;
   /** See `LogUpload.open`. */
   readonly barrier: () => Promise<unknown>;
@@ -34,7 +34,7 @@ export function startLeaderWork(deps: ArchiveDeps, options: LeaderOptions): void
   const backups = new Backups(deps, source, upload, foreignCheck);
   if (upload !== undefined) void uploadLog(deps, upload, foreignCheck, options);
   void options.groups?.run(foreignCheck);
-  // Also if no backup succeeds: only pruning frees space in a full archive.
+  // Pruning runs even if no backup succeeds, because only pruning frees space in a full archive.
   void prune(deps, backups, foreignCheck, options);
   let hasBackup = false;
   void repeat(deps, 'backup', MAX_RETRY, async () => {

@@ -14,7 +14,7 @@ const MAX_MARKS = 1_024;
 /** Milliseconds by which an upload may be late before a node stores the entries outside a term. */
 const CATCH_UP_DELAY = 1_000;
 
-/** It runs for one era. Times are of `performance.now`. */
+/** Tracks the lag of the archived log during one era. Times are of `performance.now`. */
 export class LogLag {
   /** The entries up to `index`, after the previous mark, were applied at `at` or later. */
   #marks: { index: number; readonly at: number }[] = [];
@@ -22,14 +22,14 @@ export class LogLag {
   #owed: { readonly index: number; readonly since: number } | undefined;
   #nextCatchUpAt = 0;
 
-  /** In milliseconds. 0 if this node is responsible for no entry. */
+  /** The lag in milliseconds. 0 if this node is responsible for no entry. */
   get lag(): number {
     const [oldest] = this.#marks;
     if (oldest === undefined || this.#owed === undefined) return 0;
     return performance.now() - Math.max(oldest.at, this.#owed.since);
   }
 
-  /** Call it regularly. */
+  /** Records the applied index. Call it regularly. */
   noteApplied(index: number, isLeader: boolean): void {
     if (index <= this.#stored) return;
     const [now, last] = [performance.now(), this.#marks.at(-1)];
@@ -49,7 +49,7 @@ export class LogLag {
   }
 
   /**
-   * Call it regularly while no term uploads the log. It does nothing unless an upload is late.
+   * Stores the log if an upload is late. Call it regularly while no term uploads the log.
    * @param store stores what it can, and resolves to the last index in the archive.
    */
   async catchUp(logInterval: number, store: () => Promise<number>): Promise<void> {

@@ -27,19 +27,19 @@ export class LogTail {
   #markedAt = 0;
   #lastIndex = -1;
 
-  /** The first index that it has, or Infinity. */
+  /** The first index that the tail has, or Infinity. */
   get firstIndex(): number {
     return this.#runs[0]?.first ?? (this.#length > 0 ? this.#first : Infinity);
   }
 
-  /** The date of its first entry, or Infinity. */
+  /** The date of the tail's first entry, or Infinity. */
   get firstDate(): number {
     return (this.#runs[0]?.dates ?? this.#dates)[0]?.[1] ?? Infinity;
   }
 
   add(batch: EntryBatch, date: number): void {
     const { firstIndex, lastIndex, bytes } = batch;
-    // The node has installed a snapshot.
+    // A gap means that the node has installed a snapshot, so the tail begins anew.
     if (firstIndex !== this.#lastIndex + 1) [this.#runs, this.#bytes, this.#length, this.#dates] = [[], 0, 0, []];
     this.#lastIndex = lastIndex;
     this.addedBytes += bytes.length;
@@ -71,7 +71,7 @@ export class LogTail {
     return runs.slice(0, end < 0 ? undefined : end + 1);
   }
 
-  /** The archive has the entries up to `index`. That entry stays, for a comparison. */
+  /** Drops old runs, because the archive has the entries up to `index`. That entry stays, for a comparison. */
   forget(index: number): void {
     this.#dropWhile((run) => lastIndexOf(run) < index);
   }

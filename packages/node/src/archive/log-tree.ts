@@ -18,7 +18,7 @@ import { type DatedBatch, entriesIn, isDamage, readSegments } from './segment.js
 
 export interface LogNode {
   readonly last: EntryId;
-  /** Of its bytes. Undefined if no segment has them. */
+  /** The checksum of the node's bytes. Undefined if no segment has them. */
   readonly digest: number | undefined;
   readonly parent: LogNode | undefined;
   readonly segments: Segment[];
@@ -42,7 +42,7 @@ interface Cut {
 /** The nodes that end at each cut, in the order of the log. */
 export type Levels = readonly (readonly LogNode[])[];
 
-/** It keeps no entries, so a log of any size fits. */
+/** Arranges the parts of a history as nodes. It keeps no entries, so a log of any size fits. */
 export class LogTree {
   readonly #indexes: readonly number[];
   readonly #cuts: ReadonlyMap<number, Cut>;
@@ -74,7 +74,7 @@ export class LogTree {
     }
   }
 
-  /** Of the first cut at or after an index. */
+  /** The position of the first cut at or after an index. */
   #positionOf(index: number): number {
     let [low, high] = [0, this.#indexes.length - 1];
     while (low < high) {
@@ -110,7 +110,7 @@ export class LogTree {
 
 const sole = <T>(items: readonly T[]): T | undefined => (items.length === 1 ? items[0] : undefined);
 
-/** Rule 2. It adds a node for an entry that none has. Undefined if several fit. */
+/** Rule 2. The node that ends with an entry, which is added if there is none. Undefined if several fit. */
 function nodeOf(last: EntryId, nodes: LogNode[]): LogNode | undefined {
   const fitting = nodes.filter((node) => isSameEntry(node.last, last));
   if (fitting.length > 0) return sole(fitting);
@@ -123,10 +123,10 @@ function knownParent({ segment, link, first }: Piece, previous: LogNode[]): LogN
   return link && nodeOf(link, previous);
 }
 
-/** Rule 3. An upload begins where a segment or a backup ends. */
+/** Rule 3. The only node that can precede a piece. An upload begins where a segment or a backup ends. */
 function onlyParent({ first }: Piece, previous: LogNode[]): LogNode | undefined {
   const fitting = previous.filter(({ last }) => mayPrecede(last, first));
-  // The entry before it is unknown, but is none of those.
+  // The entry before the piece is unknown, but ends none of the previous nodes.
   if (fitting.length === 0 && previous.length > 0) return nodeOf({ ...first, index: first.index - 1 }, previous);
   const isEnd = ({ last, segments, backups }: LogNode): boolean =>
     backups.length > 0 || segments.some(({ index }) => index === last.index);
@@ -148,7 +148,7 @@ export async function readBackupId(
   }
 }
 
-/** Leaves out damaged parts. @param extra see the constructor. */
+/** Reads the parts into a tree, and leaves out damaged ones. @param extra see the constructor. */
 export async function readTree(archive: Archive, parts: Parts, signal?: AbortSignal, extra?: number): Promise<LogTree> {
   const tree = new LogTree(parts, extra);
   for (const backup of parts.backups) {

@@ -14,7 +14,7 @@ export class LogUpload {
   end: number | undefined;
   /** The last index in the archive at the last listing. */
   listedEnd = 0;
-  /** What this term has stored. */
+  /** The bytes and segments that this term has stored. */
   bytes = 0;
   segments = 0;
   /** Set if entries were compacted before their upload, or if their segment is damaged. The audit clears it. */
@@ -25,7 +25,7 @@ export class LogUpload {
   readonly #turn = new Semaphore(1);
   /** `addedBytes` of the tail when the last upload began. */
   #addedBytes = 0;
-  /** The last entry that it has stored. */
+  /** The last entry that this upload has stored. */
   #last: EntryId | undefined;
   #foreignCheck: ForeignCheck | undefined;
 

@@ -26,7 +26,7 @@ export interface MemberOptions extends RecordOptions {
 
 /** Finds the history of this cluster in the archive, and checks that all members share it. It runs for one era. */
 export class MemberCheck {
-  /** Undefined until it is found. */
+  /** The id of this cluster's history. Undefined until it is found. */
   history: string | undefined;
   readonly records: RecordWriter;
   readonly #deps: Omit<ArchiveDeps, 'history'>;
@@ -70,7 +70,7 @@ export class MemberCheck {
     );
   }
 
-  /** The leader has found another log in this history, so it begins a new one. */
+  /** Leaves a history in which the leader has found another log, so that the next check begins a new one. */
   leave(history: string): void {
     const term = this.#deps.group.log.lastTerm;
     this.#diverged = { id: history, term };
@@ -121,7 +121,7 @@ export class MemberCheck {
     const { group, report } = this.#deps;
     const status = group.status();
     this.#isLoading = phaseOf({ status }) === 'loading';
-    // Only these can be expected at the archive. `status` reports the others as what they are: loading, or down.
+    // Only peers that have joined can be expected at the archive. `status` reports the others as loading, or down.
     const joined = status.peers.filter(hasJoined).map(({ id }) => id);
     const stores = storesOf(group.configuration);
     // The others recognize only a directory that the configuration names.
@@ -168,9 +168,9 @@ export class MemberCheck {
       if (ofEra.length > 0 && !(isLeader && stores.join() === storesOf(group.configuration).join())) return;
       const generation = (ofEra.at(-1)?.generation ?? -1) + 1;
       const id = historyOf(cluster, term, generation);
-      // If a later request fails, the next check goes on with this one.
+      // If a later request fails, the next check goes on with this history.
       this.#comparedIn(term).own = id;
-      // They have shown their access, and may look for the new history only minutes later.
+      // The members of the old history have shown their access, and may look for the new one only minutes later.
       const known =
         ofEra.find((each) => each.id === diverged?.id)?.stores.filter((each) => stores.includes(each)) ?? [];
       for (const each of known) await archive.put(`members/${id}/${each}`, [Buffer.from('\n')], signal);
@@ -186,7 +186,7 @@ export class MemberCheck {
     if (isLeader) this.#leaderTerm = term;
   }
 
-  /** A leader without the option reports nothing, so the followers watch its work. */
+  /** Whether the archive lags, as a follower sees it. Followers check, as a leader without `backup` reports nothing. */
   async #lags(): Promise<boolean> {
     const { archive, group, report, schedule, signal } = this.#deps;
     const { history } = this;

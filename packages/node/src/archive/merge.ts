@@ -19,7 +19,7 @@ const MIN_SAVING = 32;
 /** Consecutive segments that become one. */
 interface Run {
   readonly sources: Segment[];
-  /** Those within a source: the originals of an earlier merge, or the uploads of a second leader. */
+  /** The segments within a source: the originals of an earlier merge, or the uploads of a second leader. */
   readonly contained: Segment[];
   size: number;
 }
@@ -107,7 +107,7 @@ export async function mergeSegments(segments: readonly Segment[], options: Merge
   }
 }
 
-/** Undefined if a source is damaged, or another leader has merged it. */
+/** Reads the sources of a run. Undefined if a source is damaged, or another leader has merged it. */
 async function readIntact(
   sources: readonly Segment[],
   tree: LogTree,
@@ -131,7 +131,7 @@ async function storeMerged(history: string, { entries, link }: RunContents, opti
   const { archive, mayDelete, onNamed, signal } = options;
   const merged = await putSegment(archive, history, entries, signal, { link, onNamed });
   for await (const [, readBack] of readSegments(archive, [merged], signal)) {
-    // The next attempt needs the name.
+    // A damaged result is deleted, because the next attempt needs its name.
     if (readBack instanceof CorruptionError && mayDelete) await archive.delete(merged.name, signal);
     if (readBack instanceof Error) throw readBack;
   }

@@ -7,7 +7,7 @@ import { type ClusterLabel, isSameCluster } from './history-record.js';
 /** Milliseconds after which the archive counts as unreadable. A file must be restorable while the archive is down. */
 const TIMEOUT = 15_000;
 
-/** It should read only the start of the state. @throws if it cannot read the state. */
+/** Tests the state of a backup, and should read only its start. @throws if it cannot read the state. */
 export type StateTest = (state: AsyncIterable<Uint8Array>) => Promise<boolean>;
 
 export interface StateSearch {
@@ -20,7 +20,7 @@ export interface StateSearch {
 /** What is being restored. */
 export interface RestoredCluster {
   readonly label: ClusterLabel | undefined;
-  /** Known if the state comes from an archive. */
+  /** The history of the state, known if the state comes from an archive. */
   readonly history: string | undefined;
 }
 
@@ -58,7 +58,7 @@ export async function searchNewestStates(
   return { found: undefined, unread };
 }
 
-/** Leaves out only histories that are known to be of another cluster, as are all that share an ancestor with them. */
+/** The histories that may be of the restored cluster, and all that share an ancestor with one of those. */
 function relatedHistories(all: readonly ListedHistory[], { label, history }: RestoredCluster): ListedHistory[] {
   const source = all.find(({ id }) => id === history)?.record;
   const mayBeOwn = ({ id, record }: ListedHistory): boolean =>

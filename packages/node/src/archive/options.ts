@@ -16,7 +16,7 @@ import { parseDate } from '@lolraft/transport-kit/internal';
 import { parseLocation } from '../location.js';
 import { checkArchive } from './location.js';
 
-/** Continuous backup. Give all members the same. */
+/** The options of continuous backup. Give all members the same. */
 export interface BackupOptions {
   /**
    * A folder that all members share and whose parent exists, `s3://BUCKET/PREFIX`, or an `S3Archive`. A bucket needs
@@ -64,14 +64,14 @@ export interface RestoreOptions extends RestoreTarget {
   readonly tasks?: 'keep' | 'drop' | undefined;
 }
 
-/** Times are in milliseconds. */
+/** The checked schedule of continuous backup. Times are in milliseconds. */
 export interface BackupSchedule {
   readonly every: number;
   readonly keep: number;
   readonly logInterval: number;
   /** For how long each entry can be restored. */
   readonly retentionTime: number;
-  /** Whether the user has given it, so that it does not follow from `every`. */
+  /** Whether the user has given `retention`, so that it does not follow from `every`. */
   readonly hasRetention: boolean;
   readonly prune: boolean;
   readonly restoreIfEmpty: boolean;

@@ -10,7 +10,7 @@ import { listByHistory } from './parts.js';
 /** What a replica or a backup shows of its history. */
 export interface LogIdentity {
   readonly cluster: string;
-  /** Of its last entry. */
+  /** The term of the last entry. */
   readonly term: number;
   /** The ids of the members' data directories. */
   readonly stores: readonly string[];
@@ -20,9 +20,9 @@ export interface MarkedHistory {
   readonly id: string;
   readonly era: number;
   readonly generation: number;
-  /** The data directories that have reached it. */
+  /** The data directories that have reached the history. */
   readonly stores: readonly string[];
-  /** Whether one of them is in the `LogIdentity`. */
+  /** Whether one of `stores` is in the `LogIdentity`. */
   readonly hasMember: boolean;
 }
 
@@ -34,7 +34,7 @@ export function storesOf(configuration: Configuration): string[] {
   return membersOf(configuration).flatMap(({ store }) => store ?? []);
 }
 
-/** Those with this cluster id, up to the era of the term. The oldest first. */
+/** The histories with this cluster id, up to the era of the term. The oldest first. */
 export async function listMarked(archive: Archive, own: LogIdentity, signal?: AbortSignal): Promise<MarkedHistory[]> {
   const marked = [...(await listByHistory(archive, 'members/', signal))].flatMap(([id, stores]) => {
     const [, cluster, era, generation = 0] = /^(\w+)-(\d+)(?:-(\d+))?$/.exec(id) ?? [];

@@ -7,7 +7,7 @@ import { readPositions } from './positions.js';
 import { type DatedBatch, type Entries, entriesIn, readSegments } from './segment.js';
 
 export const SEGMENT_BYTES = 4 * 1024 * 1024;
-/** Several, because entries without a command can be equal in two histories. */
+/** The segments to compare: several, because entries without a command can be equal in two histories. */
 export const COMPARED_SEGMENTS = 4;
 
 /**
@@ -15,16 +15,16 @@ export const COMPARED_SEGMENTS = 4;
  * because clones that start alike can give an entry the same log time.
  */
 const unusedSession = (): number => Number.MAX_SAFE_INTEGER - Math.floor(Math.random() * 2 ** 32);
-/** Milliseconds for the commit of that entry. */
+/** Milliseconds for the commit of the entry that `newEntry` writes. */
 const COMMIT_TIMEOUT = 10_000;
 
 export interface Comparison {
   /** Whether the parts differ from this node's log, or from each other. */
   readonly differs: boolean;
-  /** Those whose last entry this node has too. The others are ahead of it, damaged, or compacted here. */
+  /** The parts whose last entry this node has too. The others are ahead of it, damaged, or compacted here. */
   readonly matched: readonly (Backup | Segment)[];
   readonly damaged: readonly Segment[];
-  /** The last index of those that are matched, and of all intact ones. -1 without any. */
+  /** The last index of the matched parts, and (`end`) of all intact ones. -1 without any. */
   readonly reached: number;
   readonly end: number;
 }
@@ -46,7 +46,7 @@ export class OwnLog {
     this.tail = tail;
   }
 
-  /** Empty if the entry is compacted. Only a leader reads its log. */
+  /** Reads entries from `from` on. Empty if that entry is compacted. Only a leader reads its log beyond the tail. */
   async read(from: number, maxBytes = SEGMENT_BYTES): Promise<Entries[]> {
     const { tail } = this;
     const runs = tail.from(from, maxBytes);
@@ -58,7 +58,7 @@ export class OwnLog {
     return [{ first: from, bytes: batch.bytes, dates: [[batch.lastIndex, Math.min(Date.now(), tail.firstDate)]] }];
   }
 
-  /** Undefined if the entry is compacted, or not applied. */
+  /** The id of the entry at `index`. Undefined if the entry is compacted, or not applied. */
   async idOf(index: number): Promise<EntryId | undefined> {
     const [run] = await this.read(index, 1);
     if (run?.first === index) return idIn(EntryBatch.decode(index, run.bytes), index);

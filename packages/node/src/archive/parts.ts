@@ -23,7 +23,7 @@ export interface Point {
 interface Part extends Point {
   readonly name: string;
   readonly history: string;
-  /** Bytes. 0 for a backup whose size was not known in advance, such as one of shards. */
+  /** The size in bytes. 0 for a backup whose size was not known in advance, such as one of shards. */
   readonly size: number;
 }
 
@@ -39,7 +39,7 @@ export interface Segment extends Part {
   readonly storedIndex?: number;
 }
 
-/** Of one history. The newest backup is the first. */
+/** The backups and segments of one history. The newest backup is the first. */
 export interface Parts {
   readonly backups: readonly Backup[];
   readonly segments: readonly Segment[];
@@ -60,7 +60,7 @@ function named<P extends Omit<Part, 'name'>>(folder: string, part: P, last: numb
 export const newBackup = (backup: Omit<Backup, 'name'>): Backup => named('backups', backup, backup.version);
 export const newSegment = (segment: Omit<Segment, 'name'>): Segment => named('log', segment, segment.first);
 
-/** Ignores other names. */
+/** Yields the objects in a folder whose names match `PART`, and ignores other names. */
 async function* listParts(archive: Archive, folder: string, signal?: AbortSignal): AsyncGenerator<[Part, string]> {
   const slicer = new TimeSlicer(systemClock());
   for await (const name of archive.list(folder, signal)) {
@@ -96,7 +96,7 @@ const logOrder = (a: Segment, b: Segment): number => a.first - b.first || b.inde
 
 export const inLogOrder = (segments: readonly Segment[]): Segment[] => segments.toSorted(logOrder);
 
-/** The newest first. Without `history`, those of all. */
+/** Lists the backups of a history, the newest first. Without `history`, lists those of all histories. */
 export async function listBackups(archive: Archive, history?: string, signal?: AbortSignal): Promise<Backup[]> {
   const backups: Backup[] = [];
   const folder = history === undefined ? 'backups/' : `backups/${history}/`;
@@ -112,7 +112,7 @@ interface Selection {
   readonly order?: (a: Segment, b: Segment) => number;
 }
 
-/** One listing, by default in the order of the first entries. */
+/** Lists the segments of a history once, by default in the order of their first entries. */
 export async function listSegments(
   archive: Archive,
   history: string,
@@ -171,7 +171,7 @@ export async function segmentsAfter(
   return both.filter(({ name }, position) => name !== both[position - 1]?.name);
 }
 
-/** Of the result of `segmentsAfter`: those that continue the log from `after`, up to its first gap. */
+/** The segments in a result of `segmentsAfter` that continue the log from `after`, up to its first gap. */
 export function unbroken(segments: readonly Segment[], after: number): Segment[] {
   const chain: Segment[] = [];
   let end = after;

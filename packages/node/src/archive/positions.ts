@@ -27,7 +27,7 @@ export function putPositions(
   return archive.put(positionsName(backup), [Buffer.from(`${text}\n`)], signal);
 }
 
-/** Undefined for a backup of an older build, and if the object is damaged. */
+/** Reads the positions of a backup. Undefined for a backup of an older build, and if the object is damaged. */
 export async function readPositions(
   archive: Archive,
   backup: Backup,
@@ -51,7 +51,7 @@ export function hasGoneBack(earlier: readonly ArchivedPosition[], later: readonl
   });
 }
 
-/** Those after the verified backup stay, because their backup may be on its way. */
+/** Deletes the positions of pruned backups. Those after the verified backup stay, as their backup may yet arrive. */
 export async function prunePositions(
   archive: Archive,
   verified: Backup,

@@ -62,7 +62,7 @@ export class Pruning {
     return true;
   }
 
-  /** It deletes the oldest first, so an interruption leaves no gap. */
+  /** Deletes expired backups, the oldest first, so that an interruption leaves no gap. */
   async #pruneBackups(verified: Backup): Promise<boolean> {
     const { archive, history, schedule, signal, mayPrune } = this.#options;
     const marks = await listVerified(archive, history, signal);

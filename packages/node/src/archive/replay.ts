@@ -35,7 +35,7 @@ export interface ReplayApp {
    * A piece of `state` is valid until the next is requested.
    */
   keep?(state: Pick<StoredSnapshot, 'read'>): Promise<void>;
-  /** The commands that it has run for entries after `index`, with another source text than the log records. */
+  /** The commands that the app has run for entries after `index`, with another source text than the log records. */
   editedAfter?(index: number): readonly string[];
   close(): MaybePromise<void>;
 }

@@ -55,9 +55,9 @@ const PRUNING = gauge('lol_archive_pruning_timestamp_seconds', 'At the leader: t
  * dates: of the archived log, the verified backup and the pruning. Each job stays due until its date has advanced.
  */
 export class ArchiveReport {
-  /** Known at the leader, and at a follower that has found it too old. */
+  /** The newest archived entry. Known at the leader, and at a follower that has found it too old. */
   newestEntry: Point | undefined;
-  /** At the leader: the newest that was read back. */
+  /** At the leader: the newest backup that was read back. */
   newestBackup: Point | undefined;
   /** At the leader: the last time of `performance.now` at which the archive had the whole log. */
   completeAt: number | undefined;
@@ -72,7 +72,7 @@ export class ArchiveReport {
     this.#log = log;
   }
 
-  /** Without a text, the problem has ended. */
+  /** Records the problem of a kind. Without a text, the problem has ended. */
   set(kind: ProblemKind, text?: string): void {
     const known = this.#problems.get(kind);
     if (text !== undefined) {
@@ -85,13 +85,13 @@ export class ArchiveReport {
       notice(this.#log, {}, `the archive ${this.#location} works again`);
   }
 
-  /** The next leader reports what still holds. Access and lag do not depend on the term. */
+  /** Clears the term's problems: the next leader reports what still holds. Access and lag do not depend on the term. */
   endTerm(): void {
     for (const kind of this.#problems.keys()) if (kind !== 'access' && kind !== 'lag') this.#problems.delete(kind);
     this.newestEntry = this.newestBackup = this.completeAt = this.prunedAt = undefined;
   }
 
-  /** Call it regularly. @param lag see `LogLag`. */
+  /** Reports a log that is archived too slowly. Call it regularly. @param lag see `LogLag`. */
   checkLag({ logInterval }: BackupSchedule, lag: number): void {
     // An error of the upload says more.
     const isLate = lag > logInterval + LOG_DELAY && (this.#problems.has('lag') || !this.#problems.has('log'));
@@ -109,7 +109,10 @@ export class ArchiveReport {
     else if (isOld(this.prunedAt)) report('pruning', 'is pruned too slowly');
   }
 
-  /** The archive of an idle cluster is current, however old its newest entry is. A log needs a backup before it. */
+  /**
+   * The age of the archive's state. The archive of an idle cluster is current, however old its newest entry is. A log
+   * needs a backup before it.
+   */
   status(): BackupStatus {
     const { newestBackup, newestEntry = newestBackup, completeAt } = this;
     if (newestBackup === undefined || newestEntry === undefined) return {};
@@ -118,7 +121,7 @@ export class ArchiveReport {
     return { age: isCurrent ? performance.now() - completeAt : Math.max(0, Date.now() - newestEntry.date) };
   }
 
-  /** Call it regularly. */
+  /** Logs each problem once it has outlasted its grace period. Call it regularly. */
   logNew(): void {
     for (const problem of this.#lasting.filter(({ isLogged }) => !isLogged)) {
       problem.isLogged = true;
@@ -142,7 +145,7 @@ export class ArchiveReport {
     return `the archive ${this.#location} ${text}${age ?? ''}`;
   }
 
-  /** Later problems usually follow from the first. A fork has its own kind, because the backups still work. */
+  /** The notes show the first problem, as others usually follow from it. A fork has its own, as backups still work. */
   readonly notes: readonly Check[] = [
     { name: 'archive', kind: 'archive', problem: () => this.#first(({ kind }) => kind !== 'fork') },
     { name: 'history', kind: 'history', problem: () => this.#first(({ kind }) => kind === 'fork') },

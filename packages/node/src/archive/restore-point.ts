@@ -48,13 +48,13 @@ export interface SearchOptions {
 
 /** A state that an archive can restore. All of its parts were intact a moment ago. */
 export interface RestorePoint {
-  /** Such as `entry 7 of DATE of the cluster ID`. */
+  /** Names the point in messages, such as `entry 7 of DATE of the cluster ID`. */
   readonly description: string;
   readonly history: string;
-  /** That of its last entry, in milliseconds since 1970. */
+  /** The date of the point's last entry, in milliseconds since 1970. */
   readonly date: number;
   readonly index: number;
-  /** That of its last entry up to the date. */
+  /** The term of the point's last entry up to the date. */
   readonly term: number;
   /** The nodes that voted at that point. With shards, those of the first shard. */
   readonly voters: readonly string[];
@@ -214,7 +214,7 @@ async function lastCertainIndex(
   throw new InvalidArgumentError(`the history ${backup.history} in ${archive.location} ${forkText(fork)}`);
 }
 
-/** A wrong clock can put dates out of order. Then a date names two points, and the restore must not guess. */
+/** Refuses dates that a wrong clock put out of order: a date then names two points, and a restore must not guess. */
 function checkOrder(location: string, dates: readonly Point[], parts: readonly Point[], limit: number): void {
   const last = parts.reduce((top, part) => (part.date <= limit && part.index > top.index ? part : top), {
     index: -1,
@@ -229,7 +229,7 @@ function checkOrder(location: string, dates: readonly Point[], parts: readonly P
     );
 }
 
-/** An older backup leads to the same state, by a longer replay. The result has its true size. */
+/** The first intact backup, with its true size. An older backup leads to the same state, by a longer replay. */
 async function intactBackup(
   archive: Archive,
   backups: readonly Backup[],
@@ -260,7 +260,7 @@ interface Configured {
 
 interface Scan extends Configured {
   readonly point: Point;
-  /** The last entry that it has passed. Those after the point are no commands, and have later dates. */
+  /** The last entry that the scan has passed. Those after the point are no commands, and have later dates. */
   readonly lastRead: number;
   readonly isReached: boolean;
   /** The next command, if its date has ended the scan. */

@@ -201,7 +201,7 @@ export function isDamage(error: unknown): error is Error {
   return error instanceof CorruptionError || error instanceof SnapshotNotFoundError;
 }
 
-/** Reads ahead. In place of its entries, a segment may give a `CorruptionError` or a `SnapshotNotFoundError`. */
+/** Reads segments ahead. In place of its entries, one may give a `CorruptionError` or a `SnapshotNotFoundError`. */
 export async function* readSegments(
   archive: Archive,
   segments: readonly Segment[],

@@ -33,7 +33,7 @@ export class SwitchBackup {
   #logsCalls = false;
   #view: View | undefined;
   #lastStep = Promise.resolve();
-  /** A time of `performance.now`. */
+  /** When the next step is due, as a time of `performance.now`. */
   #dueAt = 0;
 
   constructor(app: AppParts, log: Log) {
@@ -41,7 +41,10 @@ export class SwitchBackup {
     this.#log = log;
   }
 
-  /** Call it after each batch. A leader writes changes only after it has applied the switch, so its batch has none. */
+  /**
+   * Takes a view of the state if the batch has ended the log of calls. Call it after each batch. A leader writes
+   * changes only after it has applied the switch, so its batch has none.
+   */
   onApplied(group: RaftGroup, cluster: ClusterId): void {
     const hasLoggedCalls = this.#logsCalls;
     this.#logsCalls = this.#app.replicatesChanges?.() === false;

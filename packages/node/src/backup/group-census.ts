@@ -19,8 +19,8 @@ interface Report extends RestoreReport {
 }
 
 /**
- * `ended`: it was deleted or removed. `lost`: the disks that had it have left. `beginning`: a node is trying to create
- * it. `unused`: it was never created.
+ * What has become of a group. `ended`: it was deleted or removed. `lost`: the disks that had it have left.
+ * `beginning`: a node is trying to create it. `unused`: it was never created.
  */
 export type GroupFate = 'stored' | 'ended' | 'lost' | 'beginning' | 'unused';
 
@@ -60,7 +60,7 @@ export class GroupCensus {
     return [...this.#silent.keys()];
   }
 
-  /** Those of `silent` that run, but without the option `groups`. */
+  /** The nodes in `silent` that run, but without the option `groups`. */
   get withoutGroups(): string[] {
     return this.silent.filter((id) => this.#silent.get(id)?.code === 'METHOD_NOT_FOUND');
   }

@@ -58,7 +58,7 @@ export async function renumber(
   return () => changeSnapshot(source(), change);
 }
 
-/** A file must be restorable while the archive is down. */
+/** The highest archived index and term. A failure only warns: a file must be restorable while the archive is down. */
 async function highestArchived(archive: Archive, log: Log, signal: AbortSignal): Promise<Highest> {
   const limited = AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT)]);
   const highest = { ...NOTHING };
@@ -66,7 +66,7 @@ async function highestArchived(archive: Archive, log: Log, signal: AbortSignal):
     const listed = await raceAbort(listBackups(archive, undefined, limited), limited);
     const backups = listed.filter(({ version }) => version !== SHARDS);
     highest.index = backups.reduce((top, { index }) => Math.max(top, index), 0);
-    // The newest comes first, and has the highest term of its history.
+    // The newest backup comes first, and has the highest term of its history.
     for (const [, history] of Map.groupBy(backups, (backup) => backup.history))
       for (const { name } of history.slice(0, 1))
         highest.term = Math.max(highest.term, await raceAbort(termOf(archive, name, log, limited), limited));
@@ -77,7 +77,7 @@ async function highestArchived(archive: Archive, log: Log, signal: AbortSignal):
   return highest;
 }
 
-/** A damaged backup must not hide the other histories. */
+/** The term of a backup, or 0 if it is damaged, because that must not hide the other histories. */
 async function termOf(archive: Archive, name: string, log: Log, signal: AbortSignal): Promise<number> {
   try {
     return (await readResourceHeader(archive.get(name, signal))).term;

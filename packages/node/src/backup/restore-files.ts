@@ -47,16 +47,16 @@ type RestorePlan = { readonly conflict: string } | { readonly change: string; re
 export interface RestoreFilesOptions extends Pick<SearchOptions, 'dateOf' | 'label'> {
   /** Undefined if the node has no data directory. */
   readonly dataDirectory: string | undefined;
-  /** Those with which the node begins. A restore needs exactly one. */
+  /** The groups with which the node begins. A restore needs exactly one. */
   readonly groups: readonly string[];
   readonly openBucket: OpenBucket;
-  /** That of the node's continuous backup. */
+  /** The archive of the node's continuous backup. */
   readonly archive?: Archive | undefined;
   /** An app for a replay, which may keep files in `folder`. Undefined with shards. */
   readonly openApp: ((folder: string) => MaybePromise<ReplayApp>) | undefined;
-  /** Undefined unless the node runs groups beside `main`. */
+  /** Keeps the other groups of a backup. Undefined unless the node runs groups beside `main`. */
   readonly stagedGroups?: StagedGroups | undefined;
-  /** For the backup that was last verified. Undefined if the code uses its state as it is. */
+  /** The plan for the backup that was last verified. Undefined if the code uses its state as it is. */
   readonly restorePlan?: (() => RestorePlan | undefined) | undefined;
 }
 
@@ -71,7 +71,7 @@ export class RestoreFiles {
   readonly #signal: AbortSignal;
   /** The last result of `fetch` or `store`. */
   #file: string | undefined;
-  /** The other groups of that backup, if it lists any. */
+  /** The other groups of the backup in `#file`, if it lists any. */
   #groups: GroupsContents | undefined;
   #request: RestoreRequest | undefined;
   /** The archive that `fetch` has read. */
@@ -184,7 +184,7 @@ export class RestoreFiles {
     return (this.#file = file);
   }
 
-  /** Call it after the app has verified the backup. @throws {InvalidArgumentError} */
+  /** Checks the restore plan. Call it after the app has verified the backup. @throws {InvalidArgumentError} */
   checkMigration(warn: (text: string) => void): void {
     const plan = this.#options.restorePlan?.();
     if (plan === undefined) return;
@@ -197,7 +197,10 @@ export class RestoreFiles {
     warn(plan.change);
   }
 
-  /** Call it before an empty node stores `main`. @param isRestoring whether it begins with the last backup. */
+  /**
+   * Records which staged groups the node must restore. Call it before an empty node stores `main`.
+   * @param isRestoring whether the node begins with the last backup.
+   */
   async keepGroups(isRestoring: boolean): Promise<void> {
     const { stagedGroups } = this.#options;
     if (stagedGroups === undefined) return;
@@ -246,7 +249,7 @@ export class RestoreFiles {
     return this.#step;
   }
 
-  /** The restore waits for something else, so there is no progress to log. */
+  /** Stops logging the progress, while the restore waits for something else. */
   pause(): void {
     clearInterval(this.#timer);
     this.#timer = undefined;
@@ -259,7 +262,7 @@ export class RestoreFiles {
   }
 }
 
-/** A backup and an archive always keep their tasks, so `tasks: 'drop'` must not pass for them. */
+/** The SQLite file to import. A backup and an archive always keep their tasks, so `tasks` is refused for them. */
 async function databaseOf({ from, at, before, cluster }: RestoreOptions): Promise<string> {
   if (typeof from !== 'string' || isArchive(from, 'restore') || !(await isSqliteFile(from)))
     throw new InvalidArgumentError(
@@ -275,7 +278,7 @@ async function* scanState(file: string): AsyncGenerator<Uint8Array, void> {
   yield* (await scanResource(readBackupFile(file))).state;
 }
 
-/** Undefined for a file that was imported, such as one of etcd. The start reports a file that cannot be read. */
+/** A backup's header. Undefined for an imported file, such as one of etcd. The start reports an unreadable file. */
 async function headerOf(file: string): Promise<ResourceHeader | undefined> {
   try {
     return await readResourceHeader(createReadStream(file));

@@ -4,9 +4,9 @@ import type { RestoreState } from './staged-groups.js';
 
 /** What a node knows of the backup with which its cluster began. */
 export interface BackupSummary {
-  /** The number of its groups beside `main`. */
+  /** The number of the backup's groups beside `main`. */
   readonly saved: number;
-  /** The groups that it names, but lacks. */
+  /** The groups that the backup names, but lacks. */
   readonly missing: readonly GroupId[];
   /** See `GroupsContents.doubt`. */
   readonly doubt?: string | undefined;
@@ -23,18 +23,18 @@ export interface RestoreObstacle {
 
 /** The part of a node's report that is about the restore. */
 export interface RestoreReport {
-  /** Absent if the node knows of no restore of its cluster. */
+  /** The node's state of the restore. Absent if it knows of no restore of its cluster. */
   readonly restore?: RestoreState | undefined;
   /** The number of groups that the node has yet to restore. */
   readonly unrestored?: number | undefined;
-  /** Only in the report on `main`, and if the node has the list of the restored backup. */
+  /** A summary of the restored backup. Only in the report on `main`, and if the node has that backup's list. */
   readonly backup?: BackupSummary | undefined;
-  /** Only in the report on `main`. */
+  /** What holds back the node's restore. Only in the report on `main`. */
   readonly obstacle?: RestoreObstacle | undefined;
 }
 
 export interface RestoreProgress {
-  /** That of the cluster. Only if it is `complete` may a group begin empty. It is also so without any restore. */
+  /** The cluster's state. Only if it is `complete` may a group begin empty. It is also so without any restore. */
   readonly state: RestoreState;
   /** Whether a node has recorded a complete restore, which the others then take over. */
   readonly isEndRecorded: boolean;
@@ -42,7 +42,7 @@ export interface RestoreProgress {
   readonly isSettled: boolean;
   /** The groups that are still to be restored. */
   readonly unrestored: number;
-  /** From the node that has seen most groups serve. Undefined if no node has the list of the backup. */
+  /** The summary of the node that has seen most groups serve. Undefined if no node has the list of the backup. */
   readonly backup: BackupSummary | undefined;
   readonly obstacles: readonly RestoreObstacle[];
 }
@@ -57,7 +57,7 @@ export function restoreProgressOf(reports: readonly RestoreReport[]): RestorePro
     isSettled: !has('pending') && !has('unknown') && !(has('partial') && has('complete')),
     unrestored: Math.max(0, ...reports.map((report) => report.unrestored ?? 0)),
     backup: reports.flatMap(({ backup }) => backup ?? []).sort((a, b) => unconfirmed(a) - unconfirmed(b))[0],
-    // Sorted, because the nodes respond in any order.
+    // The obstacles are sorted, because the nodes respond in any order.
     obstacles: reports.flatMap(({ obstacle }) => obstacle ?? []).sort((a, b) => (a.text < b.text ? -1 : 1)),
   };
 }

@@ -37,15 +37,15 @@ export interface SaveGroupsOptions extends SaveGroupOptions {
 }
 
 /**
- * A cluster without other groups gives a plain snapshot, which older builds restore too. `index` is that of `main`, and
- * `size` that of the parts so far.
+ * Saves all groups as one backup. A cluster without other groups gives a plain snapshot, which older builds restore
+ * too. `index` is that of `main`, and `size` that of the parts so far.
  * @throws {RaftError} from the iteration, that names the group.
  */
 export async function* saveGroups(client: RaftClient, options: SaveGroupsOptions): AsyncGenerator<SnapshotPart, void> {
   const { from } = options;
   const open = (): Promise<GroupCensus> => GroupCensus.open(client, options.signal, from?.address);
   let census = await open();
-  /** A census gives a node up after one timeout, so each retry has a new one. */
+  /** Retries a request. A census gives a node up after one timeout, so each retry has a new census. */
   function ask<T>(request: () => Promise<T>): Promise<T> {
     let attempts = 0;
     return retryBackupStep(options, async () => {
@@ -111,7 +111,7 @@ export async function* saveGroups(client: RaftClient, options: SaveGroupsOptions
   }
 }
 
-/** A node that gives no report may have the group. */
+/** Counts a group as stored if its fate is unavailable, because a node that gives no report may have it. */
 function mayBeStored(error: unknown): 'stored' {
   if (error instanceof UnavailableError) return 'stored';
   throw error;

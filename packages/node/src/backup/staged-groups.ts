@@ -30,7 +30,7 @@ export type RestoreState = (typeof STATES)[number];
 
 export interface RestoreRecord {
   readonly state: RestoreState;
-  /** Of the backup. Absent until a node that did not get it has copied this. */
+  /** The groups of the backup. On a node that did not get the backup, absent until it has copied this list. */
   readonly contents?: GroupsContents | undefined;
   /** The saved groups that no node has seen serve. In a complete restore, the operator has given them up. */
   readonly lost?: readonly GroupId[] | undefined;
@@ -43,7 +43,7 @@ export function hasAllGroups({ listsAll, missing }: GroupsContents): boolean {
   return listsAll && missing.length === 0;
 }
 
-/** False for a file that cannot be read: the next step reports that. */
+/** Whether a file is a backup of several groups. False if it cannot be read: the next step reports that. */
 export async function isGroupsBackup(file: string): Promise<boolean> {
   try {
     await using handle = await open(file);
@@ -89,7 +89,7 @@ export class StagedGroups {
     this.#checkBackup = checkBackup;
   }
 
-  /** In hexadecimal, for a file system that ignores case. */
+  /** The path of a group's backup. The name is in hexadecimal, for a file system that ignores case. */
   fileOf(group: GroupId): string {
     return path.join(this.#folder, `${Buffer.from(group).toString('hex')}.backup`);
   }
@@ -98,7 +98,7 @@ export class StagedGroups {
     return existsSync(this.fileOf(group));
   }
 
-  /** The file counts only once `begin` has named it. */
+  /** Durably stores the backup of a group. The file counts only once `begin` has named it. */
   async stage(group: GroupId, bytes: AsyncIterable<Uint8Array>): Promise<void> {
     await mkdir(this.#folder, { recursive: true, mode: 0o700 });
     await writeFile(this.fileOf(group), bytes, { mode: 0o600, flush: true });
@@ -109,7 +109,10 @@ export class StagedGroups {
     for (const group of saved) await step(`group ${group}`, () => this.#checkBackup(group, this.fileOf(group)));
   }
 
-  /** Call it before an empty node stores `main`. @param contents of the backup with which it creates the cluster. */
+  /**
+   * Writes the first record, and deletes the files that it does not name. Call it before an empty node stores `main`.
+   * @param contents of the backup with which the node creates the cluster.
+   */
   async begin(contents: GroupsContents | undefined): Promise<void> {
     await this.write({ state: contents === undefined ? 'unknown' : 'pending', contents });
     const kept = new Set([RECORD, ...(contents?.saved ?? []).map((group) => path.basename(this.fileOf(group)))]);
@@ -146,7 +149,7 @@ export class StagedGroups {
     for (const parent of ['..', '../..']) await syncDirectory(path.join(this.#folder, parent));
   }
 
-  /** Call it once the group has all its members. */
+  /** Deletes the backup of a group. Call it once the group has all its members. */
   drop(group: GroupId): Promise<void> {
     return rm(this.fileOf(group), { force: true });
   }

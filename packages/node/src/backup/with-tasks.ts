@@ -44,7 +44,7 @@ export async function* withTaskChoice(
   yield* database;
 }
 
-/** Undefined for any other file. */
+/** Splits a file that `withTasks` or `withTaskChoice` has made. Undefined for any other file. */
 export async function importPartsOf(file: string): Promise<ImportParts | undefined> {
   const head = await text(createReadStream(file, { end: MAX_LINE_BYTES }));
   const [choiceLine, choice] = CHOICE_LINE.exec(head) ?? [];

@@ -9,7 +9,10 @@ import type { ClusterRule } from './membership.js';
 /** Milliseconds between two attempts. */
 const RETRY = { min: 100, max: 1_000 } as const;
 
-/** Retries until the wait ends. @throws {InvalidArgumentError} if only other options or certificates can help. */
+/**
+ * Creates the cluster from the backup in this node's options, and retries until the wait ends.
+ * @throws {InvalidArgumentError} if only other options or certificates can help.
+ */
 export async function restoreOwn(node: WaitingControl, log: Log): Promise<void> {
   let reported: string | undefined;
   for (let attempts = 1; !node.signal.aborted; attempts++) {

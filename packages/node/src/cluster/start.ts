@@ -27,7 +27,7 @@ const PLAN_INTERVAL = 1_000;
 export interface StartOptions extends Omit<WaitOptions, 'transport'> {
   readonly stored: StoredState;
   readonly archive: BootstrapCheck | undefined;
-  /** Undefined if the node has only one transport, which the host needs. */
+  /** Creates the transport for a wait. Undefined if the node has only one transport, which the host needs. */
   readonly transport: WaitOptions['transport'] | undefined;
 }
 
@@ -120,7 +120,7 @@ export async function followStartPlan(rule: ClusterRule, options: StartOptions, 
   }
 }
 
-/** A folder with data gets a name only if its cluster id proves that name. The options may be those of another app. */
+/** Records the cluster's name. A folder with data gets it only if its id proves it: options may be another app's. */
 async function recordName(
   rule: ClusterRule,
   { store, storedName }: StartFacts,

@@ -9,7 +9,7 @@ import { writeSyncedFile } from '@lolraft/storage-kit/internal';
 
 const FILE = 'cluster-name';
 
-/** Empty for a folder without a name, such as one of `raftctl recover`. @throws {RaftError} */
+/** Reads name and token. Empty for a folder without a name, such as one of `raftctl recover`. @throws {RaftError} */
 export async function readStoredName(folder: string): Promise<Pick<StartFacts, 'storedName' | 'storedToken'>> {
   const file = path.join(folder, FILE);
   const text = await readFile(file, 'utf8').catch((error: unknown) => {
@@ -21,7 +21,7 @@ export async function readStoredName(folder: string): Promise<Pick<StartFacts, '
   return { storedName, storedToken };
 }
 
-/** Call it before a new folder gets its first data. @throws {RaftError} */
+/** Writes the cluster's name and token. Call it before a new folder gets its first data. @throws {RaftError} */
 export async function writeStoredName(folder: string, name: string, token: string | undefined): Promise<void> {
   const file = path.join(folder, FILE);
   await writeSyncedFile(file, token === undefined ? `${name}\n` : `${name}\n${token}\n`, 0o600).catch(

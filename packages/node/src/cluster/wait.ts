@@ -118,7 +118,7 @@ export async function waitForCluster(
       checkEmpty: (request) => check.checkEmpty(request),
       onListening(node) {
         if (id === initializer) void check.initialize(node);
-        // It rejects only if the node stops, which ends the wait too.
+        // `untilReadable` rejects only if the node stops, which ends the wait too.
         if (finding?.type === 'unreadable') void check.untilReadable(node.signal).then(endWait, endWait);
       },
       whyWaiting: () => backup ?? check.whyNotInitialized ?? handover,

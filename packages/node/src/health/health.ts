@@ -151,7 +151,7 @@ export class Health implements Disposable {
     return [...errors.map((check): FailedCheck => ({ ...check, severity: 'error' })), ...failedChecks(this.#notes())];
   }
 
-  /** A note that is also a readiness check is listed only as that. */
+  /** The notes that are no readiness checks, so that a check of both kinds is listed only once. */
   #notes(): Check[] {
     const { ready = [], notes = [] } = this.#options;
     return notes.filter((note) => !ready.includes(note));
@@ -173,18 +173,18 @@ export class Health implements Disposable {
   }
 }
 
-/** The error of an app may quote its data, and the readers of a health check need no token. */
+/** Describes a failure, but hides an app's error: it may quote data, and readers of a health check need no token. */
 function failureText(failure: Error): string {
   return failure instanceof AppFailedError ? 'the app has failed: read why in the log' : withAdvice(failure);
 }
 
-/** Also of the app's own files: a restart repeats a failed write, and gets damaged files from a peer. */
+/** Whether storage or the app's own files failed. A restart repeats a write, and gets damaged files from a peer. */
 function isStorageFailure(failure: Error | undefined): boolean {
   if (!(failure instanceof AppFailedError)) return failure instanceof StorageFailedError;
   return failure.cause instanceof StorageFailedError || failure.cause instanceof CorruptionError;
 }
 
-/** An app in another process has become unavailable. A restart of the node gets a new one. */
+/** Whether an app in another process has become unavailable. A restart of the node gets a new one. */
 function isLostApp(failure: Error | undefined): boolean {
   return (
     failure instanceof AppFailedError && failure.cause instanceof RaftError && failure.cause.code === 'UNAVAILABLE'

@@ -28,7 +28,7 @@ export interface JsonResponse {
 /** The JSON body of an error response. */
 export interface FailureBody {
   readonly code: string;
-  /** Human-readable. */
+  /** A description of the error for people. */
   readonly message: string;
   readonly outcome: Outcome;
   readonly retryable: boolean;
@@ -130,7 +130,10 @@ async function authorize<R extends AppRequest, A>(
   await options.authorize?.(role, request);
 }
 
-/** Another port of localhost is the same site, and another origin. Old browsers send only `Origin`. */
+/**
+ * Whether a browser has sent the request from another origin. Another port of localhost is the same site, and another
+ * origin. Old browsers send only `Origin`.
+ */
 function isCrossOrigin({ headers: { 'sec-fetch-site': fetchSite, origin, host } }: AppRequest): boolean {
   if (fetchSite !== undefined) return fetchSite === 'cross-site' || fetchSite === 'same-site';
   return typeof origin === 'string' && origin.replace(/^https?:\/\//, '') !== host;

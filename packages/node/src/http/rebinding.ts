@@ -14,7 +14,7 @@ export function isAtForeignName({ host }: IncomingHttpHeaders, ownNames?: Readon
   return plain !== 'localhost' && isIP(bracketed ?? plain) === 0 && ownNames?.has(plain) !== true;
 }
 
-/** Whether a browser has sent such a request. A program sends neither of the two headers, nor does a page's GET. */
+/** Whether a browser has sent a request to a DNS name. A program sends neither header, nor does a page's GET. */
 export function isBrowserAtDnsName(headers: IncomingHttpHeaders): boolean {
   return (headers['sec-fetch-site'] ?? headers.origin) !== undefined && isAtForeignName(headers);
 }

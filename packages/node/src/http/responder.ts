@@ -15,10 +15,10 @@ export interface RawHttpRequest {
   readonly socket: Socket;
   /** The length of the body. Undefined if the client has not declared it. */
   readonly bodyBytes: number | undefined;
-  /** Is called only if `bodyBytes` is within the route's limit. */
+  /** Reads the body. It is called only if `bodyBytes` is within the route's limit. */
   readonly readBody: (maxBytes: number) => Promise<Uint8Array>;
   readonly reserve?: HttpRequest['reserve'];
-  /** The connection aborts it if the client leaves. The server aborts it on a timeout, and when it closes. */
+  /** Ends the request. The connection aborts it if the client leaves, and the server on a timeout or when it closes. */
   readonly ended: AbortController;
 }
 
@@ -28,7 +28,7 @@ export interface RawHttpResponse {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
   readonly stream: HttpResponse['stream'];
-  /** Whether a connection of HTTP/1 has to end after it. */
+  /** Whether a connection of HTTP/1 has to end after this response. */
   readonly isLast: boolean;
 }
 
@@ -79,7 +79,7 @@ export class Responder {
     for (const ended of this.#running) ended.abort();
   }
 
-  /** Never rejects: a failure is a response too. */
+  /** Runs the route of a request. Never rejects: a failure is a response too. */
   async respond(raw: RawHttpRequest): Promise<RawHttpResponse> {
     let cors: Readonly<Record<string, string>> | undefined;
     let response: RawHttpResponse;

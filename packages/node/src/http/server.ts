@@ -188,7 +188,7 @@ export class HttpServer implements AsyncDisposable {
     this.#responder.mount(routes);
   }
 
-  /** New connections use these certificates, and open ones are drained. @throws {InvalidArgumentError} */
+  /** Replaces the certificates for new connections, and drains open ones. @throws {InvalidArgumentError} */
   renewTls(tls: HttpTls): void {
     if (!('setSecureContext' in this.#server)) throw new InvalidArgumentError('this server does not use TLS');
     this.#server.setSecureContext(secureOptions(tls));

@@ -56,7 +56,7 @@ export class ProblemList implements Disposable {
     this.#clock = clock;
   }
 
-  /** Call it once, when the host has started. Until then, the list says that the node waits. */
+  /** Enables surveys. Call it once, when the host has started. Until then, the list says that the node waits. */
   attach(source: StatusSource): void {
     const progress = new Progress();
     this.#survey = new SharedSurvey(async (signal) => {

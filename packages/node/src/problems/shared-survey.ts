@@ -10,7 +10,7 @@ const MAX_AGE = 10_000;
 const USUAL_GROUPS = 100;
 
 export interface SurveyResult {
-  /** Undefined if no recent survey has ended. */
+  /** The report of the last survey. Undefined if no recent survey has ended. */
   readonly report: ClusterReport | undefined;
   /** False while a newer survey is overdue. */
   readonly isCurrent: boolean;
@@ -61,7 +61,7 @@ export class SharedSurvey implements Disposable {
     });
   }
 
-  /** Resolves within a second, even if nodes hang. */
+  /** Returns the latest result, after a new survey if one is due. Resolves within a second, even if nodes hang. */
   async read(): Promise<SurveyResult> {
     const { scale } = this;
     this.startIfOlder(INTERVAL * scale);

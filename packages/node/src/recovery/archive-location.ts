@@ -9,7 +9,11 @@ import type { Log } from '../log/log.js';
 
 const FILE = 'archive-location';
 
-/** A node must also start on a full disk, so a failure is only logged. @param to the option that opened `archive`. */
+/**
+ * Writes the archive's location into the data directory. A failure is only logged, because a node must also start on a
+ * full disk.
+ * @param to the option that opened `archive`.
+ */
 export async function recordArchiveLocation(
   dataDirectory: string,
   to: string | Archive,

@@ -47,7 +47,7 @@ export interface AppParts {
   readonly replicatesChanges?: (() => boolean) | undefined;
   /** What the status page shows of a declared app. */
   readonly overview?: (() => AppOverview) | undefined;
-  /** @internal For the status of the node. */
+  /** @internal The app's last migration, for the status of the node. */
   readonly lastMigration?: (() => LastMigration | undefined) | undefined;
   /** @internal With `placedGroup`: a backup of all shards. Called only after `attach`. */
   readonly saveShards?:

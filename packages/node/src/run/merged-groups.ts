@@ -5,7 +5,7 @@ import { type Labels, METRICS, type MetricFamily, type MetricSource } from '@lol
 
 /** @limit Groups of a node up to which each has its own series in `/metrics`. */
 const MAX_GROUPS_WITH_SERIES = 100;
-/** No group can have this name. */
+/** The label of the merged groups. No group can have this name. */
 const MERGED = '*';
 const NEVER_MERGED: ReadonlySet<string> = new Set([DEFAULT_GROUP, 'directory']);
 
@@ -29,7 +29,7 @@ interface Row {
   readonly values: readonly number[];
 }
 
-/** Of one counter or histogram. */
+/** What earlier reads have counted for one counter or histogram. */
 interface History {
   /** The merged series, by their other labels. */
   readonly totals: Map<string, Row>;

@@ -25,6 +25,8 @@ const POLL_INTERVAL = 1_000;
 interface MonitoringOptions {
   readonly id: string;
   readonly statusPage: boolean | undefined;
+  /** The HTTP address of each member, for the links of the status page. */
+  readonly memberUrls?: ReadonlyMap<string, string> | undefined;
   /** Whether the node restricts who may read data. The status page then shows no keys. */
   readonly isRestricted: boolean;
   /** Replaces the plain `/metrics`, such as by one with the metrics of the process. */
@@ -57,7 +59,8 @@ export class Monitoring {
   constructor(options: MonitoringOptions) {
     this.#options = options;
     this.#problems = new ProblemList(options.id, () => this.health.failedChecks());
-    this.#page = options.statusPage === true ? new PageRoute(options.id, this.#problems) : undefined;
+    this.#page =
+      options.statusPage === true ? new PageRoute(options.id, this.#problems, options.memberUrls) : undefined;
     options.metricsPage?.attach(this.#problemMetrics);
   }
 
@@ -140,11 +143,10 @@ export class Monitoring {
     if (app.placedGroup === undefined) {
       this.health.requiredGroups = groups;
       this.notes.push(stoppedGroupsCheck(host));
-      const isReady = this.#readinessOf(groups.length);
       // With shards, each status request of a group would check all groups of the host.
       host.deployStatus = () => {
         const lastMigration = app.lastMigration?.();
-        return { ready: isReady(), ...(lastMigration && { lastMigration }) };
+        return { ready: this.health.isReady(), ...(lastMigration && { lastMigration }) };
       };
     }
     this.health.attach(host, app.barrier, app.placement?.());
@@ -153,19 +155,6 @@ export class Monitoring {
     this.#hasStarted = true;
     this.#awaitsMembers = () => groups.some((group) => awaitsMembers(host, groupId(group)));
     this.#hasElected = () => groups.every((group) => host.groups.get(groupId(group))?.status().term !== 0);
-  }
-
-  /**
-   * A survey requests the status of each group, and each response checks all required groups. So a result is reused,
-   * for a millisecond for each group after the first.
-   */
-  #readinessOf(groups: number): () => boolean {
-    let latest = { until: -Infinity, isReady: false };
-    return () => {
-      const now = performance.now();
-      if (now >= latest.until) latest = { until: now + groups - 1, isReady: this.health.isReady() };
-      return latest.isReady;
-    };
   }
 
   /** The metrics of the host and the app, in the text format of Prometheus. */

@@ -44,7 +44,7 @@ import { type Origin, readOrigin, writeOrigin } from '../archive/origin.js';
 
 export interface RunOptions {
   readonly id: string;
-  /** If `initializesItself` holds, the rule must be that of the manual bootstrap. */
+  /** How the node finds its cluster. If `initializesItself` holds, the rule must be that of the manual bootstrap. */
   readonly cluster: ClusterRule;
   /** The name of the app, for the archive. */
   readonly appName?: string | undefined;
@@ -54,11 +54,11 @@ export interface RunOptions {
   readonly autoRenew?: boolean | undefined;
   /** The groups to run. If the app places its groups: only the one that records their placement. */
   readonly groups: readonly string[];
-  /** The node closes these three, also if its start fails. `tornEnd` is that of `openStorage`. */
+  /** The node closes `storage`, `snapshots` and `monitoring`, also if its start fails. `openStorage` sets `tornEnd`. */
   readonly storage: RaftStorage & { readonly tornEnd?: object | undefined };
   readonly snapshots: SnapshotStore | undefined;
   readonly monitoring: Monitoring;
-  /** The node watches its files, also while it waits for a cluster. */
+  /** The certificates and the access policy. The node watches their files, also while it waits for a cluster. */
   readonly security: NodeSecurity;
   /** How this node calls the others. */
   readonly clients: ClientTransport;
@@ -81,7 +81,7 @@ export interface RunOptions {
   };
   /** Continuous backup. */
   readonly archive?: CheckedBackup | undefined;
-  /** The node only reads its archive. */
+  /** Whether this is a drill, in which the node only reads its archive. */
   readonly isDrill?: boolean | undefined;
   readonly compose: (membership: Membership, restore: RestoreSource | undefined) => Promise<Composition>;
   /** Milliseconds that a shutdown waits before its handover, and at most for pending calls after it. */
@@ -228,7 +228,7 @@ function isRandomId(rule: ClusterRule, { cluster }: Membership): boolean {
   return isDrawn && rule.bootstrap === 'manual' && rule.clusterId === undefined;
 }
 
-/** Undefined if the node cannot receive a backup. */
+/** The spool for a backup that a client sends. Undefined if the node cannot receive a backup. */
 function spoolOf(options: RunOptions, files: RestoreFiles, archive: Archive | undefined): BackupSpool | undefined {
   const { snapshots, groups, backup, log, signal } = options;
   if (snapshots === undefined || groups.length !== 1) return undefined;
@@ -238,7 +238,7 @@ function spoolOf(options: RunOptions, files: RestoreFiles, archive: Archive | un
 }
 
 interface Start extends FinalPlan {
-  /** If this node has created the cluster from a backup, now or earlier. */
+  /** The backup's origin, if this node has created the cluster from a backup, now or earlier. */
   readonly origin: Origin | undefined;
 }
 
@@ -293,7 +293,7 @@ async function findStart(
   return { type, membership, restore, origin };
 }
 
-/** With shards, the reconciler requests the renewals, so that a host does not fetch all its groups at once. */
+/** The host's `autoRenew`. With shards, the reconciler requests renewals, so no host fetches all groups at once. */
 function autoRenewOf(options: RunOptions, app: AppParts): boolean | undefined {
   const { autoRenew } = options;
   if (app.placedGroup === undefined) return autoRenew ?? true;
@@ -339,7 +339,7 @@ function running(
       }
       await detach();
     } finally {
-      // Unlike `close`, this stores a state that only this node has.
+      // Unlike `close`, `shutdown` stores a state that only this node has.
       await host.shutdown().finally(() => Promise.all([afterShutdown(), monitoring.close(), options.security.close()]));
     }
   };

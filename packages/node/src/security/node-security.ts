@@ -49,7 +49,7 @@ interface SecurityOptions extends ReloadOptions, PortFiles {
 /** The current certificates and access policy of a node. Never logged. */
 export class NodeSecurity {
   tls: TlsOptions | undefined;
-  /** Undefined unless a port of the app has its own certificate. */
+  /** The certificates of the app's port. Undefined unless that port has its own. */
   portTls: TlsOptions | undefined;
   access: AccessPolicy | undefined;
   /** Why the last reload has failed. */
@@ -61,7 +61,7 @@ export class NodeSecurity {
   readonly #tlsListeners: ((tls: TlsOptions) => void)[] = [];
   readonly #portListeners: ((tls: TlsOptions) => void)[] = [];
   readonly #accessListeners: ((policy: AccessPolicy) => void)[] = [];
-  /** Of the current policy. The checks read it every second. */
+  /** The tokens of the current policy, cached because the checks read them every second. */
   #tokens: TokenTable | undefined;
   #ownCalls: { readonly credential: string | undefined } | undefined;
   #watched: WatchedFiles | undefined;
@@ -76,7 +76,7 @@ export class NodeSecurity {
     const files = { tlsCert, tlsKey, tlsCa, accessFile, certFile, keyFile, trustedCaFile };
     for (const [name, file] of Object.entries(files)) {
       if (file === undefined) continue;
-      // Retryable: the file, or its volume, may appear a moment later.
+      // The error is retryable: the file, or its volume, may appear a moment later.
       if (!existsSync(fileNamed(file)))
         throw new UnavailableError(`${name} cannot be read: there is no ${file}`, 'not_applied');
       this.#files.push(fileNamed(file));
@@ -137,19 +137,19 @@ export class NodeSecurity {
     return `its own token ${cause}, so its calls fail: restart it ${remedy}`;
   }
 
-  /** Also calls the listener at once, so that it cannot miss a reload. */
+  /** Calls the listener after each reload of the certificates, and also at once, so that it cannot miss one. */
   onTls(listener: (tls: TlsOptions) => void): void {
     this.#tlsListeners.push(listener);
     if (this.tls !== undefined) listener(this.tls);
   }
 
-  /** Like `onTls`. */
+  /** Like `onTls`, for the certificates of the app's port. */
   onPortTls(listener: (tls: TlsOptions) => void): void {
     this.#portListeners.push(listener);
     if (this.portTls !== undefined) listener(this.portTls);
   }
 
-  /** Like `onTls`. */
+  /** Like `onTls`, for the access policy. */
   onAccess(listener: (policy: AccessPolicy) => void): void {
     this.#accessListeners.push(listener);
     if (this.access !== undefined) listener(this.access);

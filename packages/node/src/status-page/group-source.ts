@@ -51,7 +51,7 @@ export function groupStatusSource(host: RaftHost, caller: StatusCaller): StatusS
         // The node may be unable to dial its own address, or lack the right to call itself.
         const own = host.group(id).status();
         ownStatuses.set(id, own);
-        return { ...own, ...host.condition() };
+        return { ...own, ...host.condition(id) };
       },
       new Map([...groups.keys()].map((id) => [id, [host.address]])),
     );

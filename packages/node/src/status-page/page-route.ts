@@ -4,7 +4,7 @@ import { hostOfReplica } from '@lolraft/raft-core/internal';
 import { HttpError, type HttpRequest, type HttpResponse, type Route } from '../http/route.js';
 import type { ProblemList } from '../problems/problem-list.js';
 import { Activity } from './activity.js';
-import { pageHeaders, renderPage } from './view/page.js';
+import { type PageContent, pageHeaders, renderPage } from './view/page.js';
 
 interface Attached {
   readonly host: RaftHost;
@@ -18,9 +18,16 @@ export class PageRoute implements Disposable {
   readonly #node: string;
   readonly #problems: ProblemList;
   readonly #headers = pageHeaders();
+  readonly #otherPages: PageContent['otherPages'];
   #attached: Attached | undefined;
 
-  constructor(node: string, problems: ProblemList) {
+  /** @param memberUrls The HTTP address of each member, if it is known. */
+  constructor(node: string, problems: ProblemList, memberUrls: ReadonlyMap<string, string> = new Map()) {
+    // An origin has no user or password, which readers of the page must not get.
+    this.#otherPages = [...memberUrls].flatMap(([id, url]) => {
+      const origin = URL.parse(url)?.origin;
+      return id === node || origin === undefined ? [] : { id, url: origin + this.route.path };
+    });
     this.#node = node;
     this.#problems = problems;
   }
@@ -45,6 +52,7 @@ export class PageRoute implements Disposable {
     const body = renderPage({
       report: await this.#report(),
       node: this.#node,
+      otherPages: this.#otherPages,
       cluster: this.#attached?.host.clusterId,
       charts: this.#attached?.activity.charts() ?? [],
       page: Number(page),

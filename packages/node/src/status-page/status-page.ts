@@ -10,7 +10,7 @@ import { PageRoute } from './page-route.js';
 export interface StatusPageOptions {
   /** The id of the node that serves the page. */
   readonly node: string;
-  /** Its failed checks are shown as problems. */
+  /** The node's health, whose failed checks are shown as problems. */
   readonly health?: Health;
   /** Further warnings. Everyone who may read the page sees their text. */
   readonly notes?: readonly Check[];

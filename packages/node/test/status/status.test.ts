@@ -58,7 +58,15 @@ describe('the HTML of the status page', () => {
   });
 
   it('reloads itself if its script fails', async () => {
-    const page = renderPage({ node: 'n1', cluster: '', charts: [], time: new Date(), page: 1, report: HEALTHY });
+    const page = renderPage({
+      node: 'n1',
+      otherPages: [],
+      cluster: '',
+      charts: [],
+      time: new Date(),
+      page: 1,
+      report: HEALTHY,
+    });
     let reloads = 0;
     // The empty window makes the script fail at its start, as a missing helper of a compiler does.
     const globals = {
@@ -86,6 +94,7 @@ describe('the HTML of the status page', () => {
     const render = (page: number): string =>
       renderPage({
         node: 'n1',
+        otherPages: [],
         cluster: '',
         charts: [],
         time: new Date(),

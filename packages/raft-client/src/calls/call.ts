@@ -33,9 +33,9 @@ export type ResponseTo<T extends ServiceRequest> = Extract<ServiceResponse, { ty
 
 /** Receives the result of a call, like the resolvers of a promise. */
 export interface CallEnd<A = ServiceResponse, R = ServiceRequest> {
-  /** If it throws, `reject` gets the error. */
+  /** Receives the response. If it throws, `reject` gets the error. */
   resolve(response: A): void;
-  /** `request` is the client's own copy, unless it was refused before the call began. */
+  /** Receives the error. `request` is the client's own copy, unless it was refused before the call began. */
   reject(error: unknown, request: R): void;
 }
 
@@ -69,7 +69,7 @@ export class Call implements AttemptOwner {
   readonly repeatable: boolean;
   readonly #end: CallEnd;
   readonly #tracker: CallTracker;
-  /** The position in its slot of the tracker's timer wheel. */
+  /** The call's position in its slot of the tracker's timer wheel. */
   timerPosition = 0;
   /** The request that decides whether a stand-in for the leader may receive the call. Default: `request`. */
   routedAs: LeaderRequest;
@@ -77,9 +77,9 @@ export class Call implements AttemptOwner {
   lastError: RaftError | undefined;
   /** The address of a node that failed the call for a reason local to that node. */
   failedAt: string | undefined;
-  /** Set if the call is for one node, and has waited for a slow dial. */
+  /** The error of a slow dial, if the call is for one node and has waited for that dial. */
   slowDial: RaftError | undefined;
-  /** Set while an attempt is under way. */
+  /** The attempt that is under way, if any. */
   attempt: Attempt | undefined;
   /** The link of the last attempt. */
   #link: Link | undefined;

@@ -1,11 +1,12 @@
 import type { RaftError, ServiceRequest } from '@lolraft/raft-core';
 import {
   AbortedError,
+  bytesError,
   ClosedError,
   copyRequest,
   DeadlineExceededError,
-  InvalidArgumentError,
   OverloadedError,
+  timeoutError,
   DEADLINE_PASSED,
   groundsOf,
 } from '@lolraft/raft-core/client/internal';
@@ -108,7 +109,8 @@ export class Calls implements CallTracker {
   #refusal(request: ServiceRequest, signal: AbortSignal | undefined, timeout: number): RaftError | undefined {
     if (this.#closed) return new ClosedError('the client');
     if (signal?.aborted === true) return new AbortedError('not_applied', signal.reason);
-    if (Number.isNaN(timeout)) return new InvalidArgumentError('timeout must be a number of milliseconds');
+    const invalid = timeoutError(timeout) ?? ('payload' in request ? bytesError(request.payload) : undefined);
+    if (invalid !== undefined) return invalid;
     if (timeout <= 0) return new DeadlineExceededError('not_applied');
     const { maxPending, maxPendingBytes } = this.#options;
     if (this.#pending.size - this.#internalCount >= maxPending)

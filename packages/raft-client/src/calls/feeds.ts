@@ -69,7 +69,7 @@ export function follow(deps: FeedDeps, options: FollowOptions): Feed<FeedItem> {
   }, options.signal);
 }
 
-/** Reads the stream all the time, because its buffers would keep outdated results for a slow consumer. */
+/** Watches a query. It always reads the stream, whose buffers would keep outdated results for a slow consumer. */
 export function watch(deps: FeedDeps, query: Uint8Array, options: WatchQueryOptions): Feed<WatchedResult> {
   const request = encodeFeedRequest({ group: deps.options.group, query });
   return new CancellableGenerator(async function* (signal) {

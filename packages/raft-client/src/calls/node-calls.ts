@@ -26,7 +26,7 @@ interface Search {
   readonly from: number;
   /** The addresses that have failed. */
   tried: readonly string[];
-  /** The addresses whose dial goes on. They are tried if it has succeeded. */
+  /** The addresses whose dial goes on. Each is tried once its dial has succeeded. */
   slow: readonly string[];
   /** Whether all errors so far were non-retryable. */
   allPermanent: boolean;

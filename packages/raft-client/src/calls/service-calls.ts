@@ -18,6 +18,7 @@ import {
   UnavailableError,
   backoff,
   onAbort,
+  timeoutError,
 } from '@lolraft/raft-core/client/internal';
 import type { AddressBook } from '../leader/address-book.js';
 import type { Call } from './call.js';
@@ -51,7 +52,8 @@ export interface ServiceCallOptions extends CallerOptions {
 }
 
 /**
- * `timeout` covers the entire stream, and is unlimited by default. Finding a node is limited by the client's timeout.
+ * The options of a stream. `timeout` covers the entire stream, and is unlimited by default. Finding a node is limited
+ * by the client's timeout.
  */
 export type ServiceStreamOptions = Omit<ServiceCallOptions, 'waits'>;
 
@@ -163,8 +165,8 @@ export class ServiceCalls {
   }
 
   /**
-   * Retries only until the first item has arrived or the first outgoing message was consumed. After that, only the
-   * reader knows where to resume.
+   * Runs a stream. It retries only until the first item has arrived or the first outgoing message was consumed. After
+   * that, only the reader knows where to resume.
    */
   async *#stream(
     { request, begin }: StreamOpener,
@@ -173,6 +175,8 @@ export class ServiceCalls {
   ): AsyncGenerator<Uint8Array, void, undefined> {
     const { clock, timeout, group } = this.#options;
     const needsLeader = leader && node === undefined;
+    const invalid = timeoutError(caller.timeout);
+    if (invalid !== undefined) throw invalid;
     const end = caller.timeout === undefined ? Infinity : clock.now() + caller.timeout;
     const beginBy = Math.min(end, clock.now() + timeout);
     const method = { type: 'invoke', service: request.service, method: request.method } as const;
@@ -251,7 +255,7 @@ export class ServiceCalls {
     });
   }
 
-  /** Streams that are open end with their connections. */
+  /** Refuses new streams, and ends those that wait for a retry. Open streams end with their connections. */
   close(): void {
     this.#closed = true;
     for (const end of [...this.#pauses]) end();

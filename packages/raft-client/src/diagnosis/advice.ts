@@ -41,7 +41,7 @@ export function withAdvice(error: unknown): string {
   );
 }
 
-/** Changes an error in place, so that it keeps its class. For errors that the user's code or Node will print. */
+/** Adds advice to an error in place, so that it keeps its class. For errors that the user's code or Node will print. */
 export function addAdvice<E>(error: E): E {
   if (error instanceof Error && withAdvice(error) !== error.message)
     Object.assign(error, { stack: withAdvice(error.stack ?? ''), message: withAdvice(error) });

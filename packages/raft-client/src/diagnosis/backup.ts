@@ -14,7 +14,7 @@ export interface BackupSummary {
 
 type Host = { readonly [K in 'date' | 'backup']?: HostCondition[K] | undefined };
 
-/** @param hosts Those that have responded. */
+/** Sums up the state of the continuous backup. @param hosts The hosts that have responded. */
 export function backupSummary(hosts: readonly Host[], problems: readonly Problem[]): BackupSummary {
   const ages = hosts.flatMap(({ backup }) => backup?.age ?? []);
   const age = ages.length === 0 ? undefined : Math.round(Math.min(...ages));
@@ -26,7 +26,7 @@ export function backupSummary(hosts: readonly Host[], problems: readonly Problem
   return { state: hosts.some(({ backup }) => backup !== undefined) ? 'pending' : 'none' };
 }
 
-/** A leader of 0.4.0, or one without the option `groups`, does not know that it leaves the groups out. */
+/** Warns of a leader that saves no other groups. One of 0.4.0, or without the option `groups`, does not notice that. */
 export function unsavedGroupsProblems(statuses: readonly NodeStatus[], leader: string | undefined): Problem[] {
   const { group, backup } = statuses.find(({ id }) => id === leader) ?? {};
   if (group !== DEFAULT_GROUP || backup === undefined || backup.savesGroups === true) return [];

@@ -2,7 +2,7 @@
 import { hostOfReplica, type Failure, hasReason, readFailure } from '@lolraft/raft-core/client/internal';
 import { byCommand, byHand, type Remedy } from './remedy.js';
 
-/** Characters. A peer chooses part of a reason. */
+/** The most characters of a reason that a note quotes, because a peer chooses part of it. */
 const MAX_REASON = 300;
 
 /** The end of the note of a node whose reload has failed. */

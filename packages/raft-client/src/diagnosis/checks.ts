@@ -3,9 +3,9 @@ import { withAdvice } from './advice.js';
 import type { Problem, ProblemKind } from './problem.js';
 import { asStated } from './remedy.js';
 
-/** A kind becomes the value of a label, and part of a name in `/readyz`. */
+/** The valid kinds of a check. A kind becomes the value of a label, and part of a name in `/readyz`. */
 const KIND = /^\w{1,40}$/;
-/** These would stand in every row of a table. */
+/** The kinds that get no note, because it would appear in every row of a table. */
 const NOT_IN_TABLES = new Set(['certificate', 'expiry']);
 
 /** Whether the check reports a delay of the process. As an error, it is the reason for a write that hangs. */

@@ -12,13 +12,13 @@ export function hasUnfitBuild(status: NodeStatus): boolean {
   return (status.problems ?? []).some((check) => isUnfitBuild(checkProblem(status.id, check)));
 }
 
-/** `yes` or `no`. Undefined if the node does not report its readiness. */
+/** A node's readiness, as `yes` or `no`. Undefined if the node does not report its readiness. */
 export function readinessText(status: NodeStatus): string | undefined {
   if (status.ready === true) return 'yes';
   return status.ready === false || hasUnfitBuild(status) ? 'no' : undefined;
 }
 
-/** Such as `addNotes`, or `addNotes (failed)`. Undefined if the node does not report it. */
+/** A node's last migration, such as `addNotes`, or `addNotes (failed)`. Undefined if the node does not report it. */
 export function lastMigrationText({ lastMigration }: NodeStatus): string | undefined {
   if (lastMigration === undefined) return undefined;
   const { name, state } = lastMigration;

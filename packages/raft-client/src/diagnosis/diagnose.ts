@@ -30,7 +30,7 @@ export interface Diagnosis extends Findings {
   /** The status whose membership counts. Undefined if no node has given one. */
   readonly best: NodeStatus | undefined;
   readonly members: readonly Member[];
-  /** Only a leader that runs, and has a majority. */
+  /** The id of the leader. Set only if it runs, and has a majority. */
   readonly leader: string | undefined;
   /** Whether only leftover replicas run: see `withLeftovers`. */
   readonly hasEnded?: boolean;
@@ -40,7 +40,7 @@ const NO_LEADER = errorOf('noLeader', 'no leader is known', byHand(`an election 
 const START_ALL = byHand(
   `a new cluster waits for its members, so start all of them. If it is not new, read ${DAMAGED}`,
 );
-/** Without the members, nothing is known of a majority. */
+/** The problem if no node knows the members. Nothing is known of a majority then. */
 const MEMBERS_UNKNOWN = errorOf(
   'waiting',
   'no node that responds knows the members yet',
@@ -142,7 +142,7 @@ function clusterProblems(statuses: readonly NodeStatus[]): Problem[] {
   return clusters.size > 1 ? [errorOf('severalClusters', note, byHand('check the endpoints'), { note })] : [];
 }
 
-/** No message deposes a leader of another era (rule 26), so both take writes. */
+/** Reports leaders of different eras. No message deposes a leader of another era (rule 26), so both take writes. */
 function splitProblem(statuses: readonly NodeStatus[]): Problem | undefined {
   const leaders = new Map(
     statuses.flatMap(({ leader, term }) => (leader === undefined ? [] : [[eraOf(term), leader]])),
@@ -216,8 +216,8 @@ function majorityProblem(self: string | undefined, members: readonly Member[], f
 }
 
 /**
- * Older clusters do not store whether a learner is meant to vote. So another learner gets a warning if its vote is
- * evidently missing: beside an even number of voters, or beside one voter of three or more members.
+ * Reports the learners that are meant to vote. Older clusters do not store that, so another learner gets a warning if
+ * its vote is evidently missing: beside an even number of voters, or beside one voter of three or more members.
  */
 function learnerProblems(leader: NodeStatus): Problem[] {
   const { members, joint, catchingUp } = leader.membership;
@@ -246,7 +246,7 @@ function learnerProblems(leader: NodeStatus): Problem[] {
   );
 }
 
-/** The old voters need a majority of their own until the end of a joint configuration is committed. */
+/** Reports incoming voters. The old ones need their own majority until the end of a joint configuration commits. */
 function incomingProblems(leader: NodeStatus, statuses: readonly NodeStatus[]): Problem[] {
   const views = leader.membership.committed ? [leader] : statuses;
   const incoming = views.flatMap(({ membership }) => membership.members.filter(({ role }) => role === 'incoming'));

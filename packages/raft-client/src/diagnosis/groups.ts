@@ -60,7 +60,7 @@ export async function surveyGroups(
 }
 
 export interface GroupFindings extends Findings {
-  /** The least healthy ones come first. */
+  /** One row for each group, the least healthy first. */
   readonly groups: readonly GroupRow[];
 }
 
@@ -103,7 +103,7 @@ export function worstFirst(a: GroupRow, b: GroupRow): number {
   return WORST_FIRST.indexOf(a.state) - WORST_FIRST.indexOf(b.state) || compareNames(a.group, b.group);
 }
 
-/** Such as `98 healthy, 2 degraded`. */
+/** Counts the groups by state, such as `98 healthy, 2 degraded`. */
 export function groupStatesText(rows: readonly GroupRow[]): string {
   return WORST_FIRST.map((state) => [rows.filter((row) => row.state === state).length, state] as const)
     .flatMap(([count, state]) => (count === 0 ? [] : `${count} ${state}`))
@@ -126,7 +126,7 @@ function stateOfGroup({ leader, problems, quorums, hasEnded }: Diagnosis): Group
   return quorums.every((quorum) => workingIn(quorum).length === quorum.members.length) ? 'healthy' : 'degraded';
 }
 
-/** The first of equal problems gives the details and the advice. */
+/** Merges equal problems of several groups. The first of them gives the details and the advice. */
 function combineProblems(problems: readonly Problem[]): Problem[] {
   const combined = new Map<string, { readonly first: Problem; readonly groups: Set<string> }>();
   for (const problem of problems.map(ofHost)) {

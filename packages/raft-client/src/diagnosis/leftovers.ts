@@ -23,7 +23,7 @@ export interface ReplicaReport {
   readonly node: string;
   readonly store: string;
   readonly state: 'unknown' | 'stored' | 'removed';
-  /** Absent unless the replica is loaded. */
+  /** The replica's configuration. Absent unless the replica is loaded. */
   readonly membership?: { readonly members: readonly Pick<MemberStatus, 'id' | 'role' | 'store'>[] } | undefined;
   readonly isDeleted?: boolean | undefined;
 }
@@ -31,7 +31,7 @@ export interface ReplicaReport {
 /** Calls `GROUPS_SERVICE` of a node. @throws {RaftError} */
 export type ReportRequest = (address: string, request: Uint8Array) => Promise<Uint8Array>;
 
-/** @param reports One for each node of the cluster; undefined if it has given none. */
+/** How a group has ended, if it has. @param reports One for each node of the cluster; undefined if it gave none. */
 export function endOf(reports: readonly (ReplicaReport | undefined)[]): 'deleted' | 'removed' | undefined {
   const known = reports.filter((report) => report !== undefined);
   if (known.some(({ isDeleted }) => isDeleted === true)) return 'deleted';

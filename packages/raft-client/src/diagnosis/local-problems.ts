@@ -24,7 +24,7 @@ export function localProblems(id: string, status: NodeStatus): Problem[] {
   return problems;
 }
 
-/** All replicas of a host have the same. */
+/** The problems of a node's disk. All replicas of a host have the same. */
 export function diskProblems(id: string, status: NodeStatus): Problem[] {
   const { disk, failure } = status;
   // The pending writes of a stopped group never complete.

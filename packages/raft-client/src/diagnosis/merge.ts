@@ -4,7 +4,7 @@ import { compareNames } from './names.js';
 
 type OfNode = Pick<Problem, 'subject' | 'detail'>;
 
-/** Sorted by key. */
+/** Groups the items by key, and sorts the groups by key. */
 function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): [string, T[]][] {
   return [...Map.groupBy(items, keyOf)].sort(([a], [b]) => compareNames(a, b));
 }
@@ -25,7 +25,7 @@ function mergeDetails(items: readonly OfNode[]): string {
     .join('; ');
 }
 
-/** Several groups report the same problem of a node. */
+/** Drops duplicates, because several groups report the same problem of a node. */
 export function distinctProblems(problems: readonly Problem[]): Problem[] {
   const distinct = new Map<string, Problem>();
   for (const problem of problems) {
@@ -35,7 +35,7 @@ export function distinctProblems(problems: readonly Problem[]): Problem[] {
   return [...distinct.values()];
 }
 
-/** For people. A check that fails alike on several nodes is listed once, at the end, in the same order everywhere. */
+/** Lists a check that fails alike on several nodes once, for people: at the end, in the same order everywhere. */
 export function mergeChecks(problems: readonly Problem[]): Problem[] {
   const checks = problems.filter(({ check }) => check !== undefined);
   const restOf = ({ subject = '', text }: Problem): string => text.slice(subject.length);
@@ -49,7 +49,7 @@ export function mergeChecks(problems: readonly Problem[]): Problem[] {
   return [...problems.filter(({ check }) => check === undefined), ...merged];
 }
 
-/** For the page. It also makes one problem of all replicas of a group that differ. */
+/** As `mergeChecks`, for the status page. It also makes one problem of all replicas of a group that differ. */
 export function mergeProblems(problems: readonly Problem[]): Problem[] {
   const diverged = problems.filter(({ kind }) => kind === 'diverged');
   const groupOf = ({ subject = '', text }: Problem): string => text.slice(divergenceProblem(subject, '').text.length);

@@ -22,7 +22,10 @@ export function groupFlag({ group }: NodeStatus): string {
   return group === DEFAULT_GROUP ? '' : ` --group ${group}`;
 }
 
-/** A node that is refused runs on only if it refuses the others too. Either side may have the originals. */
+/**
+ * The problem of a node whose peers refuse it as an old copy. It runs on only if it refuses the others too, and either
+ * side may have the originals.
+ */
 export function oldCopyProblem({ id, endpoint, status }: SurveyedNode, best: NodeStatus): Problem {
   const cause = 'its data directory is an old copy';
   const ifStopped =
@@ -93,7 +96,7 @@ export function hostProblems(node: SurveyedNode, best: NodeStatus | undefined, h
   return [...diskProblems(id, status), ...(status.problems ?? []).map((check) => checkProblem(id, check))];
 }
 
-/** Undefined if the node is down, or has no cluster. */
+/** The problem of a failed status request. Undefined if the node is down, or has no cluster. */
 function requestProblem(id: string, error: RaftError | undefined): Problem | undefined {
   const detail = error && withAdvice(error);
   const note = error?.code === 'UNAUTHENTICATED' ? `${detail}: pass a token (--token-file)` : detail;
@@ -114,7 +117,7 @@ function requestProblem(id: string, error: RaftError | undefined): Problem | und
   return undefined;
 }
 
-/** False if the status has no members, as that of a node that waits to be added. */
+/** Whether a node is no member. False if the status has no members, as that of a node that waits to be added. */
 function isOutside(id: string, { membership: { members } }: NodeStatus): boolean {
   return members.length > 0 && members.every((member) => hostOfReplica(member.id) !== hostOfReplica(id));
 }

@@ -7,6 +7,7 @@ import { isLoading } from './members.js';
 import { isWaitingError } from './waiting.js';
 
 /**
+ * How far a member has come on its way to serving:
  * - `unreachable`: it gives no status, and nothing shows that it runs.
  * - `waiting`: it runs without a cluster.
  * - `starting`: its host has not created the group yet, or the replica lacks the members or the required entries.
@@ -46,7 +47,7 @@ export function isBeginning(phase: Phase): boolean {
   return phase === 'waiting' || phase === 'starting' || phase === 'loading';
 }
 
-/** The same from the leader's view alone: whether the member has acknowledged a log, and needs no snapshot. */
+/** Whether a member has the state, in the leader's view alone: it has acknowledged a log, and needs no snapshot. */
 export function hasJoined({ connected, replication }: PeerStatus): boolean {
   return connected && replication !== undefined && replication.matchIndex > 0 && replication.snapshot === undefined;
 }

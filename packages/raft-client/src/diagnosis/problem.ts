@@ -16,7 +16,7 @@ type DiskKind = 'diskFull' | 'diskHangs' | 'diskSlow' | 'snapshotMissing';
 type ProcessKind = 'eventLoop' | 'threadPool' | 'containerMemory';
 type ShardKind = 'unserved' | 'directoryDown' | 'halted' | 'noMap' | 'conversion' | 'ownAddress';
 type PlacementKind = 'replicaMissing' | 'tooFewReplicas' | 'underReplicated' | 'moveStalled' | 'drainBlocked';
-/** A `ProblemCheck` may state any kind. Rules depend on these. */
+/** The kinds of checks on which rules depend. A `ProblemCheck` may state any kind. */
 type CheckKind = 'check' | 'archive' | 'certificate' | 'expiry' | 'files' | 'migrating' | 'migration' | 'quota';
 
 export type ProblemKind =
@@ -43,39 +43,39 @@ export interface Problem extends Remedy {
   readonly groups?: readonly string[] | undefined;
   /** The name of the `ProblemCheck` that has failed. `text` then begins with the subject. */
   readonly check?: string;
-  /** Only for people. */
+  /** The description of the problem, only for people. */
   readonly text: string;
-  /** The node that does not count towards a majority because of it. */
+  /** The node that does not count towards a majority because of the problem. */
   readonly impairs?: string;
-  /** Pairs of nodes that do not count towards the same majority because of it. */
+  /** Pairs of nodes that do not count towards the same majority because of the problem. */
   readonly separates?: readonly (readonly [string, string])[];
-  /** Such as the error of a connection. */
+  /** Further information, such as the error of a connection. */
   readonly detail?: string | undefined;
   /** The endpoint whose response shows the problem. */
   readonly endpoint?: string | undefined;
-  /** Its wording in the tables of the command lines. It may quote keys and errors of the app. */
+  /** The problem's wording in the tables of the command lines. It may quote keys and errors of the app. */
   readonly note?: string | undefined;
 }
 
-/** Entries. A healthy follower of a busy leader is a few batches behind. */
+/** The entries by which a node may lag. A healthy follower of a busy leader is a few batches behind. */
 export const MAX_LAG = 10_000;
 
 export function failsStatus({ severity }: Problem): boolean {
   return severity !== 'warning';
 }
 
-/** For a command line. */
+/** Formats a problem as one line, for a command line. */
 export function problemLine({ note, text, detail, advice }: Problem): string {
   return note ?? `${text}${detail === undefined ? '' : ` (${detail})`}${advice === '' ? '' : `: ${advice}`}`;
 }
 
-/** For `status --json`. */
+/** The fields of a problem that `status --json` prints. */
 export function problemToJson(problem: Problem): object {
   const { kind, severity, subject, groups, text, detail, advice, command } = problem;
   return { kind, severity, subject, groups, failing: failsStatus(problem), text, detail, advice, command };
 }
 
-/** For the views whose readers need no token. */
+/** Removes the note, which may quote data of the app, for the views whose readers need no token. */
 export function withoutNote(problem: Problem): Problem {
   return { ...problem, note: undefined };
 }

@@ -29,7 +29,7 @@ export interface AppOverview {
   readonly name: string;
   /** The version in force. */
   readonly version: number;
-  /** The applied ones, once the app logs changes. Its versions mean nothing then. */
+  /** The applied migrations, once the app logs changes. Its versions mean nothing then. */
   readonly migrations?: readonly string[] | undefined;
   /** The version of each member's code, by its id. */
   readonly members: Readonly<Record<string, number>>;
@@ -50,10 +50,10 @@ export interface CallRow {
 export interface ErrorRow {
   readonly kind: string;
   readonly name: string;
-  /** Undefined if a handler has thrown no `AppError`. */
+  /** The code of the error. Undefined if a handler has thrown no `AppError`. */
   readonly code: string | undefined;
   readonly count: number;
-  /** Of the last one, in milliseconds since 1970. */
+  /** The date of the last failure, in milliseconds since 1970. */
   readonly date: number;
 }
 
@@ -63,7 +63,7 @@ export interface TaskRow {
   readonly name: string;
   readonly pending: number;
   readonly failed: number;
-  /** Milliseconds since the oldest due one became due. */
+  /** Milliseconds since the oldest due task became due. */
   readonly lag: number;
 }
 
@@ -99,15 +99,15 @@ export interface MoveRow {
 }
 
 export interface ClusterReport extends Partial<Findings> {
-  /** Empty only if the cluster is known to be healthy. */
+  /** The problems found. Empty only if the cluster is known to be healthy. */
   readonly problems: readonly Problem[];
   readonly summary: readonly (readonly [label: string, value: string])[];
   /** Facts that need no action. */
   readonly notes?: readonly string[];
   readonly members: readonly MemberRow[];
-  /** The least healthy ones come first. */
+  /** One row for each shard, the least healthy first. */
   readonly shards?: readonly ShardRow[];
-  /** The least healthy ones come first. */
+  /** One row for each group, the least healthy first. */
   readonly groups?: readonly GroupRow[];
   readonly moves?: readonly MoveRow[];
   readonly app?: AppOverview | undefined;

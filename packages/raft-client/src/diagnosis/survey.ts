@@ -52,7 +52,7 @@ export async function survey(client: StatusClient, endpoints: readonly string[],
   return { answers: [...answers, ...withoutAddress(best, answers)], best };
 }
 
-/** A node gives no address of another member until a leader has reached it. Such members count as not reached. */
+/** Counts members without an address as not reached. A node gives no other's address until a leader has reached it. */
 function withoutAddress(best: NodeStatus | undefined, answers: readonly NodeResponse[]): NodeResponse[] {
   if (best === undefined) return [];
   const asked = new Set(answers.map((each) => ('status' in each ? each.status.id : each.id)));

@@ -4,18 +4,18 @@ import { byCommand } from './remedy.js';
 
 /** A fix that replicas of the release before cannot follow, so that it waits for the operator's raise. */
 export interface GatedFix {
-  /** The first cluster version that has it. */
+  /** The first cluster version that has the fix. */
   readonly since: number;
-  /** What it does, as a clause without a full stop. */
+  /** What the fix does, as a clause without a full stop. */
   readonly text: string;
 }
 
-/** Delete a line when the floor reaches its version. */
+/** The fixes that wait for a raise. Delete a line when the floor reaches its version. */
 const GATED_FIXES: readonly GatedFix[] = [];
 
 const RAISE = 'raftctl cluster-version raise';
 
-/** A group gets its version with its first entry. Until then, its status has a provisional one. */
+/** Whether a group has its first entry, which gives it its version. Until then, its status has a provisional one. */
 export function hasBegun({ lastIndex }: Pick<NodeStatus, 'lastIndex'>): boolean {
   return lastIndex > 0;
 }

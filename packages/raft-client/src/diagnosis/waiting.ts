@@ -10,7 +10,7 @@ export function isWaitingError(error: Failure | undefined): boolean {
   return hasReason(error, 'NOT_INITIALIZED');
 }
 
-/** Undefined for any other error. */
+/** The id in the error of a node that waits for its cluster. Undefined for any other error. */
 export function waitingNodeId(error: Failure | undefined): string | undefined {
   return error !== undefined && isWaitingError(error) ? readFailure(error).facts?.node : undefined;
 }

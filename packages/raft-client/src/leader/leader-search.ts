@@ -31,7 +31,7 @@ export interface LeaderSearchOptions {
   readonly links: Links;
   readonly addresses: AddressBook;
   readonly backoff: BackoffOptions;
-  /** Milliseconds: see `LinkOptions`. */
+  /** Milliseconds for which a node may be silent: see `LinkOptions`. */
   readonly silence: number;
   readonly credential: string | undefined;
   /**
@@ -46,7 +46,7 @@ export interface LeaderSearchOptions {
   /** Called before each round of a search, and before it ends with a leader. */
   readonly onSearch: () => void;
   readonly onFound: () => void;
-  /** Calls have waited for a leader for some time. Called again in each round. */
+  /** Called once calls have waited for a leader for some time, and again in each round. */
   readonly onLeaderless: () => void;
   /**
    * Called when all known addresses have failed with errors that a retry cannot fix, the group is deleted, or the
@@ -97,7 +97,7 @@ export class LeaderSearch {
   #refusal: { readonly error: RaftError; readonly at: number } | undefined;
   readonly #standIn: StandIn;
   readonly #replacement = new ReplacementDetector();
-  /** One object, because an early response is found by its request. */
+  /** All probes share this request object, because an early response is found by its request. */
   readonly #statusRequest: StatusRequest;
 
   constructor(options: LeaderSearchOptions) {
@@ -374,7 +374,10 @@ export class LeaderSearch {
     if (this.#watch === watch) this.#watch = undefined;
   }
 
-  /** A former leader that forwards calls refuses none. The client leaves it once the new one has responded. */
+  /**
+   * Processes a status of the membership watch. A former leader that forwards calls refuses none, so the client leaves
+   * it once the new leader has responded.
+   */
   #onWatched({ membership, role, term, leaderAddress }: NodeStatus): void {
     this.#options.addresses.learnMembers(membership);
     this.#replacement.learnMembers(membership);

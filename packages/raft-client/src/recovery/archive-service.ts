@@ -31,12 +31,12 @@ export async function fetchArchivedWrites(
     try {
       return await callArchive(client, address, 'Read', timeout, timeout + INSPECT_TIMEOUT);
     } catch (error) {
-      if (error instanceof MethodNotFoundError) return { failure: `${id} does not report whether it has one` };
+      if (error instanceof MethodNotFoundError) return { unknown: `${id} does not report whether it has one` };
       if (!isRemoteFailure(error)) throw error;
       return { failure: `${id}: ${error.message}` };
     }
   };
   const readings = (await Promise.all(hosts.map(readAt))).filter((each) => each !== null);
   const [newest] = readings.filter((each) => 'date' in each).sort((a, b) => b.date - a.date);
-  return newest ?? readings[0] ?? null;
+  return newest ?? readings.find((each) => 'failure' in each) ?? readings[0] ?? null;
 }

@@ -19,8 +19,11 @@ export interface ArchivedWrites {
   readonly positions: readonly ArchivedPosition[] | undefined;
 }
 
-/** The result of reading an archive. Null if the cluster has none. */
-export type ArchiveReading = ArchivedWrites | { readonly failure: string } | null;
+/**
+ * The result of reading an archive. Null if the cluster has none. `failure` says why its archive was not read, and
+ * `unknown` why it is not known whether it has one.
+ */
+export type ArchiveReading = ArchivedWrites | { readonly failure: string } | { readonly unknown: string } | null;
 
 export interface ArchiveCheck {
   /** The replicas from which the recovery would go on. */
@@ -32,11 +35,19 @@ export interface ArchiveCheck {
 
 /**
  * @returns Warnings for the operator.
- * @throws {AppError} if the recovery would drop archived writes without consent.
+ * @throws {AppError} if the recovery would or might drop archived writes without consent.
  */
 export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveCheck): string[] {
   if (archived === null) return [];
-  if ('failure' in archived) return [notCompared(archived.failure)];
+  if ('unknown' in archived) return [notCompared(archived.unknown)];
+  if ('failure' in archived) {
+    const finding = notCompared(archived.failure);
+    if (check.dropArchived === true) return [finding];
+    return refuseRecovery(
+      `${finding}. Make it readable, or name it with --archive if you recover a directory. ` +
+        'To recover without its writes, add --drop-archived',
+    );
+  }
   const { location, history, positions } = archived;
   const date = new Date(archived.date).toISOString();
   const dropped = check.survivors.flatMap((survivor) => {

@@ -7,11 +7,11 @@ export interface InspectedHost {
   readonly address: string;
   readonly store: string;
   readonly cluster: string;
-  /** Its clock, in milliseconds since 1970. */
+  /** The host's clock, in milliseconds since 1970. */
   readonly date: number;
-  /** `raftctl` of 0.3.0 and 0.4.0 refuses to keep the lost members without it. */
+  /** Whether a recovery can keep the lost members. Without this field, `raftctl` of 0.3.0 and 0.4.0 refuses to. */
   readonly canKeepMembers?: boolean;
-  /** The hosts that are connected to it. */
+  /** The hosts that are connected to this host. */
   readonly peers: readonly string[];
   readonly replicas: readonly InspectedReplica[];
 }
@@ -21,10 +21,10 @@ export interface InspectedReplica {
   readonly id: NodeId;
   readonly term: number;
   readonly lastTerm: number;
-  /** Also 0 if the replica has only its bootstrap backup, which says nothing about the group's current state. */
+  /** The last index, or 0 if the replica has only its bootstrap backup, which says nothing about the current state. */
   readonly lastIndex: number;
   readonly configuration: Configuration;
-  /** The code of the error with which it has stopped. */
+  /** The code of the error with which the replica has stopped. */
   readonly failure: string | undefined;
 }
 

@@ -97,7 +97,10 @@ export function assessReplicas<Host extends InspectedHost>(
   return { hasMajority, newest };
 }
 
-/** A group that was recovered without a survivor may have lower terms than its old members, which never knew it. */
+/**
+ * Whether a recovery has replaced a replica with `successor`. A group that was recovered without a survivor may have
+ * lower terms than its old members, which never knew it.
+ */
 function hasReplaced(successor: InspectedReplica, { id, configuration }: InspectedReplica): boolean {
   const known = [...membersOf(configuration).map((member) => member.id), ...(configuration.removed ?? [])];
   return successor.configuration.removed?.includes(id) === true && !known.includes(successor.id);

@@ -29,7 +29,7 @@ export interface GroupRecovery {
   /** The other members that stay. */
   readonly others: readonly Survivor[];
   readonly removed: readonly (Member & { readonly isVoter: boolean })[];
-  /** Whether those return at once, as learners without a store. */
+  /** Whether the removed members return at once, as learners without a store. */
   readonly keepsMembers: boolean;
 }
 
@@ -103,7 +103,7 @@ export async function planGroupRecoveries(
   );
 }
 
-/** Members that lose their disks together may bootstrap a second cluster with the same id. */
+/** Refuses replicas of two clusters. Members that lose their disks together may bootstrap a second with the same id. */
 function checkOneCluster(all: readonly Survivor[]): void {
   const storeIn = ({ configuration }: Survivor, { id }: Survivor): string | undefined =>
     findMember(configuration, id)?.store;
@@ -146,7 +146,7 @@ function planGroup(
   };
 }
 
-/** Unsafe: see `RaftHost.recoverGroup`. @throws {UnavailableError} if a log has changed since the plan. */
+/** Runs a plan. Unsafe: see `RaftHost.recoverGroup`. @throws {UnavailableError} if a log has changed since the plan. */
 export async function recoverGroup(client: Client, recovery: GroupRecovery, timeout: number): Promise<void> {
   const { newest, others, keepsMembers } = recovery;
   const term = Math.max(newest.term, ...others.map((each) => each.term));

@@ -20,7 +20,7 @@ interface Methods {
   Force(request: ForceRequest): null;
 }
 
-/** For a node without shards. A shard must not be forced without the order that halts it. */
+/** The recovery service of a node without shards. A shard must not be forced without the order that halts it. */
 export function groupRecoveryService(host: RaftHost): MountedService {
   return {
     name: SERVICE,

@@ -196,14 +196,14 @@ export class Consensus {
     return this.#takeEffects();
   }
 
-  /** @internal See `AppHost.setBlocked`. The next heartbeat acts on it. */
+  /** @internal See `AppHost.setBlocked`. The change takes effect at the next heartbeat. */
   setAppBlocked(isBlocked: boolean): void {
     const s = this.#s;
     s.appBlocked = isBlocked;
     if (isBlocked && s.leadership !== undefined) s.leadership.priorityAt = s.now;
   }
 
-  /** @internal See `AppHost.avoidLeading`. The next heartbeat acts on it. */
+  /** @internal See `AppHost.avoidLeading`. The change takes effect at the next heartbeat. */
   setAppAvoidsLeading(avoids: boolean): void {
     const { leadership, now } = this.#s;
     this.#s.appAvoidsLeading = avoids;
@@ -212,7 +212,7 @@ export class Consensus {
     leadership.heartbeatAt = Math.min(leadership.heartbeatAt, now);
   }
 
-  /** @internal See `AppHost.postponeElection`. It is no contact with the leader: rule 9 is not affected. */
+  /** @internal See `AppHost.postponeElection`. The call is no contact with the leader: rule 9 is not affected. */
   postponeElection(now: number): void {
     const s = this.#s;
     // Further calls must not keep a leader that sends no heartbeats.
@@ -235,17 +235,17 @@ export class Consensus {
     return target;
   }
 
-  /** @internal See `ConsensusState.hasUnreported`. The next step acts on it. */
+  /** @internal See `ConsensusState.hasUnreported`. The change takes effect at the next step. */
   setUnreported(hasUnreported: boolean): void {
     this.#s.hasUnreported = hasUnreported;
   }
 
-  /** @internal The next response to a heartbeat reports it. */
+  /** @internal Sets `ConsensusState.lacksSpace`, which the next response to a heartbeat reports. */
   setLacksSpace(lacksSpace: boolean): void {
     this.#s.lacksSpace = lacksSpace;
   }
 
-  /** Runs on the leader after every input. */
+  /** Advances the leader's membership change and leadership transfer after every input. */
   #afterLeaderStep(l: Leadership, before: Configuration): void {
     const s = this.#s;
     for (let known = before; ; ) {
@@ -415,7 +415,7 @@ export class Consensus {
     }
   }
 
-  /** The newest hard state may be durable now. */
+  /** Resumes what waits for the newest hard state, which may be durable now. */
   #hardStateWritten(): void {
     const s = this.#s;
     recordVoteTime(s);

@@ -44,12 +44,12 @@ export type Input =
       readonly store: StoreId;
       readonly message: ConsensusMessage | NotUnderstood;
     }
-  /** Accepted proposals are copied before the step returns. */
+  /** Proposals for the log. The accepted ones are copied before the step returns. */
   | {
       readonly type: 'propose';
       readonly now: number;
       readonly proposals: EntryDraft | readonly Proposal[];
-      /** @internal For check entries, which a transfer waits for. */
+      /** @internal Allows the append during a transfer. For check entries, which a transfer waits for. */
       readonly duringTransfer?: boolean;
     }
   /**
@@ -159,7 +159,7 @@ export type Input =
       readonly index: number;
       readonly mark: number;
       readonly expected: number;
-      /** @internal See `Notes.stoppedAt`. With it, the notes get nothing else. */
+      /** @internal See `Notes.stoppedAt`. If this index is set, the notes get nothing else. */
       readonly foundAt?: number | undefined;
     }
   /** The diverged state may be replaced now. */

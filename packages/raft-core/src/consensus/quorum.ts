@@ -13,7 +13,14 @@ export function majority(size: number): number {
 
 function majorityValue(members: readonly { readonly id: NodeId }[], value: (id: NodeId) => number): number {
   if (members.length === 0) return Infinity;
-  const descending = members.map(({ id }) => value(id)).sort((a, b) => b - a);
+  // Each step of a leader sorts these values. For a few members, an insertion sort is several times as fast as `sort`.
+  const descending: number[] = [];
+  for (const { id } of members) {
+    const next = value(id);
+    let at = descending.length;
+    for (; at > 0 && (descending[at - 1] as number) < next; at--) descending[at] = descending[at - 1] as number;
+    descending[at] = next;
+  }
   return descending[majority(members.length) - 1] as number;
 }
 

@@ -31,13 +31,13 @@ const MAX_HELD = 1024;
 /** The lowest throughput expected of a working disk. */
 const MIN_DISK_BYTES_PER_SECOND = 16 * 1024 * 1024;
 
-/** Shared, because the groups of a host usually have the same peers. */
+/** These maps are shared, because the groups of a host usually have the same peers. */
 export const VOTES = new SharedMaps<NodeId, boolean>();
 export const STORES = new SharedMaps<NodeId, StoreId>();
 export const BUILDS = new SharedMaps<NodeId, PeerBuild>();
 const NO_NODES: readonly NodeId[] = [];
 const NO_STORES: ReadonlySet<StoreId> = new Set();
-/** Shared by all groups without pending ReadIndex requests. Replace it before adding one. */
+/** The empty map that all groups without pending ReadIndex requests share. Replace it before adding a request. */
 export const NO_READS = new Map<number, { readonly at: number; readonly lease: boolean }>();
 
 /** The state that a group starts from, as loaded from storage. */
@@ -73,7 +73,7 @@ export interface Identity {
   readonly firstAppVersion?: (() => number) | undefined;
   /** See `RaftApp.commandAfterRestore`. */
   readonly commandAfterRestore?: ((term: number) => RestoreCommand) | undefined;
-  /** Whether that command depends on the app's state: see `RaftApp.previewLog`. */
+  /** Whether `commandAfterRestore` depends on the app's state: see `RaftApp.previewLog`. */
   readonly restoreNeedsState?: boolean | undefined;
   /** The date for a removal of this member: see `Clock.date`. Default: 0. */
   readonly date?: (removed: NodeId) => number;
@@ -92,7 +92,7 @@ export interface Fetching {
 /** A snapshot that is replacing the app's state. */
 export interface Installing {
   readonly record: TaggedRecord;
-  /** The write that makes it durable. */
+  /** The write that makes the record durable. */
   readonly write: number;
   /** Whether `installSnapshot` has been emitted. */
   begun: boolean;
@@ -100,14 +100,14 @@ export interface Installing {
 
 /** @internal The app's state differs from a report: see `divergence.ts`. */
 export interface Divergence {
-  /** The first index at which it may differ. */
+  /** The first index at which the state may differ. */
   readonly index: number;
   /** The minimum index of a repair snapshot, so that its source has applied the report of the divergence. */
   needed: number;
   readonly mark: number;
   /** See `Notes.diverged`. */
   readonly expected: number;
-  /** Whether the notes have it, because a replay would not find it again. */
+  /** Whether the notes record the divergence, because a replay would not find it again. */
   readonly isNoted: boolean;
   isAsking: boolean;
   /** Whether a leader's snapshot has replaced the recorded one. */
@@ -127,7 +127,7 @@ export interface CatchUp {
 
 /** A configuration change in progress on the leader. */
 export interface Change {
-  /** Assigned by the driver, or `AUTOMATIC`. */
+  /** The id that the driver assigned to the change, or `AUTOMATIC`. */
   readonly id: number;
   readonly goal: MembershipGoal;
   readonly force: boolean;
@@ -147,7 +147,7 @@ export interface ReachabilityCheck {
 
 /** A leadership transfer in progress. */
 export interface Transfer {
-  /** Assigned by the driver. `undefined` for an automatic transfer. */
+  /** The id that the driver assigned. `undefined` for an automatic transfer. */
   readonly id: number | undefined;
   readonly target: NodeId;
   readonly since: number;
@@ -268,7 +268,7 @@ export class ConsensusState {
   /** The time of the last leader contact, and that leader. Both outlive the term, as the promise of rule 9 does. */
   leaderContact: number | undefined;
   contactLeader: NodeId | undefined;
-  /** Whether the connection to that leader has closed since. */
+  /** Whether the connection to `contactLeader` has closed since the last contact. */
   leaderLost = false;
   /** Peers that requested a pre-vote before this node's first leader contact. */
   seekers = VOTES.empty;
@@ -321,7 +321,7 @@ export class ConsensusState {
   snapshot: SnapshotRecord;
   /** @internal The complete snapshot that was last made on demand, because `snapshot` is a checkpoint. */
   exported: TaggedRecord | undefined;
-  /** @internal Whether such a snapshot is being made. */
+  /** @internal Whether a complete snapshot is being made on demand. */
   isExporting = false;
   /** Whether the app is still loading the startup snapshot. */
   loading: boolean;
@@ -693,7 +693,7 @@ export class ConsensusState {
     return write;
   }
 
-  /** The log has another last entry, whose time includes all earlier leadership. */
+  /** Resets the idle time for a new last entry of the log, whose time includes all earlier leadership. */
   #resetIdleTime(): void {
     this.idleTime = 0;
     this.idleCountedAt = this.now;

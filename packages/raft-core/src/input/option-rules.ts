@@ -77,7 +77,7 @@ export const anObject: Rule<Readonly<Record<string, unknown>>> = rule('an object
 export const aBoolean: Rule<boolean> = rule('true or false', (value) => typeof value === 'boolean');
 export const aString: Rule<string> = rule('a string', (value) => typeof value === 'string');
 
-/** Returns milliseconds. */
+/** The rule for a duration. It returns milliseconds. */
 export const aDuration: Rule<number> = (value, name, warn) =>
   rule<number>(
     "a number of milliseconds above 0, or a time such as '30s'",

@@ -1,3 +1,5 @@
+import { checkedBytes } from '../model/copy-bytes.js';
+
 /** The maximum ratio of a buffer's size to the bytes received so far, because a requested length may be corrupt. */
 const MAX_GROWTH = 32;
 
@@ -5,7 +7,7 @@ const MAX_GROWTH = 32;
 export class ChunkReader {
   readonly #source: AsyncIterator<Uint8Array>;
   #buffered: Uint8Array = new Uint8Array(0);
-  /** Set if the reader reuses its memory. */
+  /** The buffer that is reused between reads. Set only with `reusesMemory`. */
   #memory: Uint8Array | undefined;
 
   /** @param reusesMemory makes all results valid only until the next `take` or `fill`. */
@@ -34,7 +36,7 @@ export class ChunkReader {
     while (size < length) {
       const next = await this.#source.next();
       if (next.done === true) break;
-      const chunk = next.value;
+      const chunk = checkedBytes(next.value, 'each chunk of a stream');
       const end = size + chunk.length;
       if (end > buffer.length) {
         // Further chunks of this size then fit without another copy.

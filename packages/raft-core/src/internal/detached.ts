@@ -9,8 +9,8 @@ interface AsyncResource {
 let runDetached: (<T>(run: () => T) => T) | undefined;
 
 /**
- * A package for Node calls this while it is loaded, because the core knows no platform, and Node offers no empty
- * context. Only the first call counts.
+ * Captures the async context for `detached`. A package for Node calls this while it is loaded, because the core knows
+ * no platform, and Node offers no empty context. Only the first call counts.
  */
 export function captureRootContext(Resource: new (type: string) => AsyncResource): void {
   const create = (): AsyncResource => new Resource('lol');

@@ -10,10 +10,10 @@
 // 5. Stored logs depend on these functions, so their results must never change.
 import { trustedDate } from './trusted-date.js';
 
-/** The mark, and the time as 64 bits, little endian. */
+/** The size of a time command: the mark, and the time as 64 bits, little endian. */
 const COMMAND_BYTES = 9;
 
-/** A part of the replicated state. */
+/** What is added to a position to get its token. It is a part of the replicated state. */
 export interface TokenSkip {
   readonly skip: number;
   /** The last token that the state has recorded. */
@@ -32,7 +32,7 @@ export function encodeTimeCommand(mark: number, time: number): Uint8Array {
   return payload;
 }
 
-/** The time of such a command; undefined for every other command. */
+/** The time in a command of `encodeTimeCommand`; undefined for every other command. */
 export function readTimeCommand(mark: number, payload: Uint8Array): number | undefined {
   if (payload[0] !== mark || payload.length !== COMMAND_BYTES) return undefined;
   return Number(new DataView(payload.buffer, payload.byteOffset).getBigUint64(1, true));

@@ -1,7 +1,7 @@
 // The version of a `RaftApp` (rule 20). A build states the highest one that it can run. The one in force is
 // `Configuration.appVersion`, so it is in the log, in snapshots and in backups.
 //
-// 1. It never falls. Above 0 it needs cluster version 11, because older builds drop the field.
+// 1. The version in force never falls. Above 0 it needs cluster version 11, because older builds drop the field.
 // 2. Only a call raises it, and only if every member responds and states the new version.
 // 3. A command is applied under the version of the last configuration before its entry.
 // 4. A build below it stops when it learns that the raise is committed, or is offered such a snapshot. Before that, it
@@ -29,7 +29,7 @@ export function checkWantedAppVersion(version: unknown): void {
     throw new InvalidArgumentError(`an app version must be a whole number up to ${MAX_APP_VERSION}`);
 }
 
-/** Rule 1. Returns `configuration` itself, if it has at least that version. */
+/** Rule 1: raises the app version. Returns `configuration` itself, if it has at least that version. */
 export function withAppVersion(configuration: Configuration, appVersion = 0): Configuration {
   if (appVersion <= (configuration.appVersion ?? 0)) return configuration;
   return { ...configuration, appVersion, clusterVersion: Math.max(configuration.clusterVersion, APP_VERSION_SINCE) };

@@ -8,7 +8,7 @@ import { CLUSTER_VERSION_MAX, CLUSTER_VERSION_MIN } from './versions.js';
 /** One node of a configuration. */
 export interface Member {
   readonly id: NodeId;
-  /** Where peers and clients reach it, in its transport's notation. */
+  /** Where peers and clients reach the node, in its transport's notation. */
   readonly address: string;
   /**
    * The data directory bound to this id (rule 19). Undefined until a leader first reaches the node. After that,
@@ -49,7 +49,7 @@ export interface Configuration {
    * replica number. Absent: none.
    */
   readonly removed?: readonly NodeId[];
-  /** The removals of these ids, and of members that have returned. Older builds drop this field. */
+  /** The removals of the ids in `removed`, and of members that have returned. Older builds drop this field. */
   readonly removals?: readonly Removal[];
   /** @internal The skip of the tokens of `lead`, after a restore or recovery. Older builds drop this field. */
   readonly tokens?: TokenSkip;
@@ -58,7 +58,7 @@ export interface Configuration {
    * members. Older builds set none, and drop this field.
    */
   readonly origin?: StoreId;
-  /** Governs entries, snapshots and wire; raised explicitly once every member supports the new one (rule 20). */
+  /** The version of entries, snapshots and wire; raised explicitly once every member supports the new one (rule 20). */
   readonly clusterVersion: number;
   /** The version of the app that is in force: see `RaftApp.version`. Absent: 0. */
   readonly appVersion?: number;

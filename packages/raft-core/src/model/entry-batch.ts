@@ -1,3 +1,4 @@
+import { verifiedUpTo } from './checksum/entry-run.js';
 import { crc32cOf } from './crc32c.js';
 import { ENTRY_HEADER_BYTES, ENTRY_VERSION, isEntryKind, type Entry, type EntryKind, type Proposal } from './entry.js';
 import { writeProposal } from './entry-writer.js';
@@ -81,6 +82,7 @@ export class EntryBatch {
   static decode(firstIndex: number, bytes: Uint8Array): EntryBatch {
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     const offsets: number[] = [];
+    const verified = verifiedUpTo(view, 0, bytes.length);
     let at = 0;
     let index = firstIndex;
     let lastTerm = 0;
@@ -88,7 +90,7 @@ export class EntryBatch {
       const length = at + ENTRY_HEADER_BYTES <= bytes.length ? view.getUint32(at, true) : 0;
       if (length < ENTRY_HEADER_BYTES || at + length > bytes.length)
         throw new CorruptionError(`entry ${index} has an impossible length`);
-      if (view.getUint32(at + 4, true) !== crc32cOf(view, at + 8, at + length))
+      if (at >= verified && view.getUint32(at + 4, true) !== crc32cOf(view, at + 8, at + length))
         throw new CorruptionError(`entry ${index} fails its checksum`);
       const version = bytes[at + 8] as number;
       const kind = bytes[at + 9] as number;
@@ -154,7 +156,7 @@ export class EntryBatch {
     return this.#offset(i);
   }
 
-  /** `firstIndex - 1` if the batch is empty. */
+  /** The index of the last entry, or `firstIndex - 1` if the batch is empty. */
   get lastIndex(): number {
     return this.firstIndex + this.count - 1;
   }
@@ -250,8 +252,10 @@ export class EntryBatch {
 
   /** Verifies the checksums again before apply. The first check is on receipt or load (rule 16). */
   verify(): void {
+    const verified = verifiedUpTo(this.#view, this.#offset(0), this.#offset(this.count));
     for (let i = 0; i < this.count; i++) {
       const at = this.#offset(i);
+      if (at < verified) continue;
       if (this.#view.getUint32(at + 4, true) !== crc32cOf(this.#view, at + 8, this.#offset(i + 1))) {
         throw new CorruptionError(`entry ${this.firstIndex + i} fails its checksum in memory`);
       }

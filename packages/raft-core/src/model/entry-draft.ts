@@ -3,7 +3,7 @@ import { EntryBatch } from './entry-batch.js';
 import { ENTRY_HEADER_BYTES, type EntryKind, type Proposal } from './entry.js';
 import { writeProposal } from './entry-writer.js';
 
-/** Enough for the proposals of a typical turn. `clear` releases a larger buffer. */
+/** The largest buffer that `clear` leaves in a draft. It is enough for the proposals of a typical turn. */
 const KEPT_BYTES = 256 * 1024;
 /** A draft takes the spare buffer if it needs more than the first size. `clear` keeps one up to the second. */
 const [MIN_SPARE_BYTES, MAX_SPARE_BYTES] = [16 * 1024, 8 * 1024 * 1024];

@@ -2,7 +2,10 @@ import { InvalidArgumentError } from './errors.js';
 
 /** An era has this many terms. Each forced recovery begins a new era. Elections and restores never get that far. */
 export const RECOVERY_TERMS = 2 ** 40;
-/** More than the entries that a recovery loses. A restore skips 2^40 indexes, which is beyond 15 later recoveries. */
+/**
+ * The positions that each era skips: more than the entries that a recovery loses. A restore skips 2^40 indexes, which
+ * is beyond 15 later recoveries.
+ */
 const POSITIONS_PER_ERA = 2 ** 36;
 
 export function eraOf(term: number): number {

@@ -1,7 +1,7 @@
 import { entryName } from './entry-name.js';
 import { errorMessage } from '../internal/error-message.js';
+import { isBytes } from '../internal/is-bytes.js';
 import { warnOnce } from '../internal/warn-once.js';
-import { copyBytes } from './copy-bytes.js';
 import { because, groundsOf, withReason } from './reason.js';
 import { forwarded, warnOfUnknownOptions } from './unknown-options.js';
 
@@ -144,7 +144,7 @@ export class RaftError extends Error {
     this.code = code;
     this.outcome = options?.outcome ?? 'not_applied';
     this.retryable = options?.retryable ?? false;
-    // A subclass may have a getter of that name.
+    // A subclass may have a getter named `reason`.
     if (options?.cause instanceof RaftError && !Reflect.has(this, 'reason'))
       Object.assign(this, groundsOf(options.cause));
   }
@@ -536,7 +536,7 @@ export class UnknownEntryError extends RaftError {
 /** The app threw from `apply` or `install`: its group has stopped on this node at `index`. */
 export class AppFailedError extends RaftError {
   readonly index: number;
-  /** @param checksum That of the entry, by which an operator can skip it. The node adds it if `apply` has thrown. */
+  /** @param checksum The entry's checksum, by which an operator can skip it. The node adds it if `apply` has thrown. */
   constructor(index: number, cause: unknown, checksum?: number) {
     super('APP_FAILED', `the app failed at ${entryName(index, checksum)}: ${errorMessage(cause)}`, {
       outcome: 'unknown',
@@ -584,21 +584,23 @@ export class AppError extends RaftError {
     const details = encodeData(appCode, options.data) ?? options.details ?? new Uint8Array();
     invariant(APP_CODE.test(appCode), () => `${JSON.stringify(appCode)} is no code: 1 to 64 of A-Z, 0-9, _`);
     invariant(details.length <= MAX_APP_DETAILS, () => `the details of an error have ${details.length} bytes`);
+    // Throwing for details that are not bytes would stop a group that replays such a command from its log.
+    if (!isBytes(details)) warnOnce(`the details of the error ${appCode} are no Uint8Array`, 'pass them as `data`');
     this.appCode = appCode;
-    this.details = copyBytes(details);
-    // A subclass may have a getter of that name.
+    this.details = new Uint8Array(details);
+    // A subclass may have a getter named `data`.
     if (!Reflect.has(this, 'data')) Object.assign(this, errorData(details));
   }
 }
 
-/** Never throws, because another error would hide the code of this one. */
+/** Encodes the data of an `AppError` as JSON. Never throws, because another error would hide the app's code. */
 function encodeData(appCode: string, data: unknown): Uint8Array | undefined {
   if (data === undefined) return undefined;
   try {
     const bytes = new TextEncoder().encode(JSON.stringify(data));
     if (bytes.length > 0 && bytes.length <= MAX_APP_DETAILS) return bytes;
   } catch {
-    // Such as a bigint or a cycle.
+    // JSON cannot encode some data, such as a bigint or a cycle.
   }
   warnOnce(`AppError ${appCode}`, `its data is dropped: pass JSON of at most ${MAX_APP_DETAILS} bytes`);
   return undefined;

@@ -1,6 +1,6 @@
 import { type AnyReason, because, type Failure } from './reason.js';
 
-/** 0.3.0 sends these without the reason `STARTING`. Read no other text: give a new message a reason. */
+/** The messages that 0.3.0 sends without the reason `STARTING`. Read no other text: give a new message a reason. */
 const STARTING_TEXT = /\bthe (host|node) is starting$/;
 
 /** The plain data of an error or refusal. */

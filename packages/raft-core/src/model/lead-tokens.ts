@@ -3,7 +3,8 @@
 // 1. Only a restore or recovery advances the term by `RESTORE_TERM_GAP`. So the term and the configuration show that a
 //    skip is due. A group that has had neither has no skip, and its tokens are those of every earlier release.
 // 2. A leader logs a due skip in its first entry. Its work begins once that is applied, so all later leaders have it.
-// 3. Below `TOKEN_SKIP_SINCE`, older builds may lead, which know no skip. It then stays due, and the token is the term.
+// 3. Below `TOKEN_SKIP_SINCE`, older builds may lead, which know no skip. A due skip then stays due,
+//    and the token is the term.
 // 4. A restore and a recovery keep the skip of their data, for the case that the clock is behind.
 import { skipAfterRestore, tokenTime } from './after-restore.js';
 import type { Configuration } from './configuration.js';
@@ -16,7 +17,7 @@ export const RESTORE_TERM_GAP = 1 << 24;
 
 const TOKEN_SKIP_SINCE = 11;
 
-/** Undefined while a skip is due. */
+/** The skip that applies in `term`. Undefined while a new skip is due. */
 function skipAt({ tokens: { skip, last } = { skip: 0, last: 0 } }: Configuration, term: number): number | undefined {
   return term + skip - last < RESTORE_TERM_GAP ? skip : undefined;
 }

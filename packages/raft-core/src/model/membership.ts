@@ -73,7 +73,7 @@ export function copyChanges<T extends ConfigurationChange>(changes: readonly T[]
 
 /** The target of a change. */
 export interface MembershipGoal {
-  /** Never joint. Has the store bindings from the time of the request. */
+  /** The target configuration, which is never joint. It has the store bindings from the time of the request. */
   readonly configuration: Configuration;
   /** The members being renewed, each with its lost store. */
   readonly renewed: ReadonlyMap<NodeId, StoreId>;

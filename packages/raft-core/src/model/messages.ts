@@ -55,7 +55,10 @@ export interface PreVoteReply {
   readonly appVersion?: number;
 }
 
-/** Raft §5.2. `transfer` marks an election requested by the leader, which bypasses stickiness (thesis §3.10). */
+/**
+ * RequestVote (Raft §5.2). `transfer` marks an election requested by the leader, which bypasses stickiness
+ * (thesis §3.10).
+ */
 export interface VoteRequest extends SeatInfo {
   readonly type: 'voteRequest';
   readonly term: number;
@@ -104,12 +107,15 @@ export interface AppendRejected {
   readonly committed?: boolean;
 }
 
-/** Separate from appends, so that it overtakes entries. `commit` never exceeds the receiver's match index (rule 5). */
+/**
+ * A heartbeat is separate from appends, so that it overtakes entries. `commit` never exceeds the receiver's match index
+ * (rule 5).
+ */
 export interface Heartbeat {
   readonly type: 'heartbeat';
   readonly term: number;
   readonly commit: number;
-  /** Rises with each round within a term; a reply to round r proves contact after r was begun. */
+  /** The round's number, which rises within a term; a reply to round r proves contact after r was begun. */
   readonly round: number;
   /** See `AppendRequest.seat`. */
   readonly seat?: Seat | undefined;
@@ -165,7 +171,7 @@ export interface MemberRemoved {
 export interface ReadIndexRequest {
   readonly type: 'readIndexRequest';
   readonly term: number;
-  /** Chosen at random at startup, so that responses to an earlier process are ignored (rule 13). */
+  /** A number chosen at random at startup, so that responses to an earlier process are ignored (rule 13). */
   readonly asker: number;
   readonly id: number;
   /** Whether the leader may use its lease. Without a lease, a quorum confirms the read. */
@@ -200,7 +206,7 @@ export interface TimeoutNow {
 export interface SnapshotOffer {
   readonly type: 'snapshotOffer';
   readonly term: number;
-  /** Never the group's initial record, which has no tag. */
+  /** The offered snapshot. Never the group's initial record, which has no tag. */
   readonly record: TaggedRecord;
   /** Where the tag can be read (see `SnapshotStore.realm`). If undefined, the data must be pulled from the sender. */
   readonly realm: string | undefined;
@@ -236,7 +242,7 @@ export interface SnapshotPull {
   readonly type: 'snapshotPull';
   readonly tag: SnapshotTag;
   readonly offset: number;
-  /** At most `MAX_CHUNK_BYTES`. */
+  /** The number of bytes, at most `MAX_CHUNK_BYTES`. */
   readonly length: number;
 }
 
@@ -297,7 +303,7 @@ export const MAX_PEER_PAYLOAD_BYTES = 64 * 1024;
 export interface PeerRequest {
   readonly type: 'peerRequest';
   readonly term: 0;
-  /** Chosen by the sender, and repeated in the response. */
+  /** The request's id, which the sender chooses and the response repeats. */
   readonly id: number;
   readonly topic: number;
   readonly payload: Uint8Array;
@@ -307,7 +313,7 @@ export interface PeerResponse {
   readonly type: 'peerResponse';
   readonly term: 0;
   readonly id: number;
-  /** Undefined if the group does not run at the sender, or has no response. */
+  /** The response's bytes. Undefined if the group does not run at the sender, or has no response. */
   readonly payload: Uint8Array | undefined;
 }
 

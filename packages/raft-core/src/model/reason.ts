@@ -53,7 +53,7 @@ export interface ReasonFacts {
   readonly groups?: readonly string[] | undefined;
 }
 
-/** What code may decide by. */
+/** The machine-readable part of a failure, on which code may base decisions. */
 export interface Grounds {
   /** An `AnyReason`, or one of a newer build. */
   readonly reason?: string | undefined;
@@ -70,7 +70,7 @@ export function because<F extends Failure>(reason: AnyReason, failure: F, facts:
   return Object.assign(failure, { reason, facts });
 }
 
-/** For an error that quotes `source`. A subclass's own field `reason` has no facts, and is not copied. */
+/** The grounds for an error that quotes `source`. A subclass's own field `reason` has no facts, and is not copied. */
 export function groundsOf(source: Grounds | Failure | undefined): Grounds | undefined {
   const { reason, facts } = source ?? {};
   return typeof reason === 'string' && facts !== undefined ? { reason, facts } : undefined;

@@ -3,7 +3,7 @@ import { type Configuration, findMember, MAX_REMOVED, membersOf, type Removal } 
 import type { NodeId, StoreId } from './ids.js';
 import { isNumbered, numberOfReplica } from './replica-ids.js';
 
-/** In milliseconds. A removal with a wrong date would revoke too few certificates, or those of the future. */
+/** The allowed skew in milliseconds. A removal with a wrong date would revoke too few certificates, or future ones. */
 export const MAX_CLOCK_SKEW = 300_000;
 
 export function removalOf({ removals }: Configuration, id: NodeId): Removal | undefined {

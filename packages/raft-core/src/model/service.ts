@@ -78,14 +78,14 @@ export function copyRequest<T extends AnyRequest>(request: T): T {
 export interface WriteRequest {
   readonly type: 'write';
   readonly group: GroupId;
-  /** 0 is "no session": a retry of such a write may apply twice. */
+  /** The client's session. 0 is "no session": a retry of such a write may apply twice. */
   readonly session: number;
   /** The command's sequence number in its session, starting at 1. 0 without a session. */
   readonly sequence: number;
   /** How many sequence numbers up to this one the client still awaits: 1 to `MAX_WINDOW`, or 0 without a session. */
   readonly window: number;
   readonly payload: Uint8Array;
-  /** By default `apply`. */
+  /** When the write is acknowledged. By default `apply`. */
   readonly acknowledge?: Acknowledge;
 }
 
@@ -112,7 +112,7 @@ export interface SessionRequest {
   readonly type: 'session';
   readonly group: GroupId;
   readonly operation: SessionOperation;
-  /** 0 for `open`. */
+  /** The session's id, or 0 for `open`. */
   readonly session: number;
   /** With `keep`: all sequence numbers up to this one are settled, and may be forgotten. */
   readonly acknowledged: number;
@@ -176,14 +176,14 @@ export interface StatusResponse {
   readonly status: NodeStatus;
 }
 
-/** @internal In this order: at the leader of each group, at each replica, and once at each host. */
+/** @internal An erasure's steps, in order: at the leader of each group, at each replica, and once at each host. */
 export type ErasureStep = 'leader' | 'replica' | 'host';
 
 /** Takes a snapshot on the receiving node, and waits until it is recorded. */
 export interface TakeSnapshotRequest {
   readonly type: 'takeSnapshot';
   readonly group: GroupId;
-  /** @internal Drops the log up to it. An app with a durable state takes only a checkpoint. */
+  /** @internal Drops the log up to the snapshot. An app with a durable state takes only a checkpoint. */
   readonly compact?: boolean;
   /** @internal Runs this step of an erasure instead. Older builds ignore it. */
   readonly erase?: ErasureStep;
@@ -318,7 +318,7 @@ export interface SnapshotPart {
 /** Calls a method of an app's mounted service (see `MountedService`). Services belong to the host, not to a group. */
 export interface InvokeRequest {
   readonly type: 'invoke';
-  /** With its package, such as `lol.lock.v1.Lock`. */
+  /** The service's name with its package, such as `lol.lock.v1.Lock`. */
   readonly service: string;
   readonly method: string;
   readonly payload: Uint8Array;
@@ -377,7 +377,7 @@ export interface PeerStatus {
   readonly versions: VersionRange | undefined;
   /** The peer's data directory is rejected, because this node has seen a later start of it. Renew the member. */
   readonly oldCopy?: boolean;
-  /** Undefined if the responding node is not the leader. */
+  /** The progress of replication to the peer. Undefined if the responding node is not the leader. */
   readonly replication:
     | {
         /** `snapshot`: the peer's next entries are compacted, so it is fetching a snapshot. */
@@ -399,9 +399,9 @@ export interface PeerStatus {
         /** The snapshot that is offered to the peer, if any. */
         readonly snapshot:
           | {
-              /** The last entry that it covers. */
+              /** The last entry that the snapshot covers. */
               readonly index: number;
-              /** Its size in bytes. */
+              /** The snapshot's size in bytes. */
               readonly size: number;
               /** The bytes that the peer has received. */
               readonly received: number;
@@ -421,11 +421,11 @@ export interface MemberStatus {
   /** The member's id. */
   readonly id: NodeId;
   /**
-   * Where the other members dial it. A group's only member reports where it runs. Empty if the node that
+   * Where the other members dial this one. A group's only member reports where it runs. Empty if the node that
    * reports may be a copy.
    */
   readonly address: string;
-  /** Whether it votes. */
+  /** Whether the member votes. */
   readonly role: MemberRole;
   /** The data directory bound to the id. Undefined until a leader has reached the member. */
   readonly store: string | undefined;
@@ -439,7 +439,7 @@ export interface MemberStatus {
 export interface MembershipStatus {
   /** The index of the configuration's entry, for use as `expected` in a change. */
   readonly index: number;
-  /** Whether that entry is known to be committed. */
+  /** Whether the configuration's entry is known to be committed. */
   readonly committed: boolean;
   /** Whether a change of voters is in progress, so that both the old and the new ones need a majority. */
   readonly joint: boolean;
@@ -453,7 +453,7 @@ export interface MembershipStatus {
 export interface CatchUpStatus {
   /** The learner's id. */
   readonly id: NodeId;
-  /** The last entry that it has. */
+  /** The last entry that the learner has. */
   readonly matchIndex: number;
   /** The entry at which this round ends. */
   readonly target: number;
@@ -479,7 +479,7 @@ export interface SnapshotStatus {
   readonly total: number;
   /** Why the last snapshot attempt failed, in human-readable form. Undefined if it succeeded. */
   readonly failure: string | undefined;
-  /** True if a replica waits for that snapshot: this node could not fetch it, or could not make it for a follower. */
+  /** True if a replica waits for the failed snapshot: this node could not fetch it, or make it for a follower. */
   readonly blocksReplica?: boolean;
 }
 
@@ -495,7 +495,7 @@ export interface BuildStatus {
 export interface PendingStatus {
   /** Writes that are not settled. */
   readonly writes: number;
-  /** Their bytes, which count against `maxPendingWriteBytes`. */
+  /** The bytes of the unsettled writes, which count against `maxPendingWriteBytes`. */
   readonly writeBytes: number;
   /** Reads that are not settled. */
   readonly reads: number;
@@ -508,7 +508,7 @@ export interface DiskStatus {
   readonly state: 'ok' | 'slow' | 'full';
   /** The number of the group's writes that are not yet durable. */
   readonly pendingWrites: number;
-  /** The age of the oldest of them in milliseconds, or 0. */
+  /** The age of the oldest pending write in milliseconds, or 0. */
   readonly oldest: number;
 }
 
@@ -526,9 +526,9 @@ export interface NodeStatus {
   readonly role: Role;
   /** The highest term that this replica has seen. */
   readonly term: number;
-  /** The leader of that term. Undefined if none is known, or the group has stopped on this node. */
+  /** The leader of `term`. Undefined if none is known, or the group has stopped on this node. */
   readonly leader: NodeId | undefined;
-  /** The address of the last known leader of that term, if it is a member. */
+  /** The address of the last known leader of `term`, if it is a member. */
   readonly leaderAddress: string | undefined;
   /** The last entry that this replica knows to be committed. */
   readonly commitIndex: number;
@@ -570,17 +570,17 @@ export interface NodeStatus {
   readonly disk: DiskStatus | undefined;
   /** Settings that differ from their defaults. */
   readonly settings: readonly ChangedSetting[];
-  /** Absent unless the replica on this node differs from others, or from its own log. */
+  /** How the replica on this node differs from others, or from its own log. Absent if it does not. */
   readonly divergence?: DivergenceStatus;
   /** The failed checks of the host option `problems`, if any. Only in the response to a status request. */
   readonly problems?: readonly FailedCheck[];
   /** The host's clock, in milliseconds since 1970. Only in the response to a status request, and not before 0.3. */
   readonly date?: number;
-  /** Only in the response to a status request, if the node has continuous backup. */
+  /** The state of continuous backup, if the node has it. Only in the response to a status request. */
   readonly backup?: BackupStatus;
   /** Whether the node passes `/readyz`. Only in the response to a status request, without shards, and from 0.4. */
   readonly ready?: boolean;
-  /** Only in the response to a status request, if the node's app is declared and logs changes, and not before 0.4. */
+  /** The last migration of a declared app that logs changes. Only in the response to a status request, from 0.4. */
   readonly lastMigration?: LastMigration;
   /** How many groups the host runs, if several. Only in the response to a status request, and from 0.5. */
   readonly groupCount?: number;
@@ -591,7 +591,7 @@ export type HostCondition = Pick<NodeStatus, 'problems' | 'date' | 'backup' | 'r
 
 /** The last migration that a node's build declares. It tells the builds of a deploy apart. */
 export interface LastMigration {
-  /** Empty if the build has none. */
+  /** The migration's name. Empty if the build has no migration. */
   readonly name: string;
   /** Of the build's migrations together: `applied`, `pending`, `running`, `failed`, or `conflict` with the state. */
   readonly state: string;
@@ -616,7 +616,7 @@ export interface BackupStatus {
   readonly age?: number;
   /** With groups beside `main`: milliseconds since the oldest of their newest backups. */
   readonly groupsAge?: number;
-  /** Whether the node saves the groups beside `main` while it leads that. */
+  /** Whether the node saves the groups beside `main` while it leads `main`. */
   readonly savesGroups?: boolean;
 }
 

@@ -43,7 +43,7 @@ export function refusalOfBuild(peer: string, peerMax: number, ownMax: number): s
 
 /** The package version, for display. */
 export const BUILD = '0.5.0';
-/** With the commit as SemVer's build metadata, such as `1.2.3+0a1b2c3d`. */
+/** The package version with the commit as SemVer's build metadata, such as `1.2.3+0a1b2c3d`. */
 export const FULL_VERSION: string = COMMIT === '' ? BUILD : `${BUILD}+${COMMIT}`;
 
 /** Whether the range includes `clusterVersion`. */

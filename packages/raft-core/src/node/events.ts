@@ -69,7 +69,7 @@ export interface HostEvents {
     readonly group: GroupId;
     readonly index: number;
     readonly size: number;
-    /** How long the app took to install it. */
+    /** How long the app took to install the snapshot. */
     readonly milliseconds: number;
   };
   /** Bytes of a snapshot went to a peer. */

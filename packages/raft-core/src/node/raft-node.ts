@@ -60,7 +60,7 @@ type AnyOptions = StartOptions<unknown, unknown, unknown, unknown>;
 
 const RULES: OptionRules<AnyOptions> = {
   ...HOST_RULES,
-  // The host checks its methods.
+  // The host checks the app's methods.
   app: { required: rule('a RaftApp, such as the result of typedApp or hostApp', isObject) },
   restore: restoreRule,
 };
@@ -86,7 +86,7 @@ export class RaftNode<C, R, Q = C, A = R> {
   static start<C = Uint8Array, R = Uint8Array, Q = C, A = R>(
     options: OptionsInput<StartOptions<C, R, Q, A>>,
   ): Promise<RaftNode<C, R, Q, A>>;
-  /** The same with the narrower options, which `Parameters<typeof RaftNode.start>` gives. */
+  /** Starts a node with the narrower options, which `Parameters<typeof RaftNode.start>` gives. */
   // oxlint-disable-next-line typescript/unified-signatures -- A union would widen that released type.
   static start<C, R, Q, A>(options: NodeOptions<C, R, Q, A>): Promise<RaftNode<C, R, Q, A>>;
   static async start<C, R, Q, A>(options: OptionsInput<StartOptions<C, R, Q, A>>): Promise<RaftNode<C, R, Q, A>> {

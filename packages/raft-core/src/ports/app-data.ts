@@ -11,7 +11,7 @@ export interface AppliedCommand {
    * sets it. In a command that a test has built, absent means 0.
    */
   readonly appVersion?: number;
-  /** A view into the log. Copy it to keep it after the call. */
+  /** A view into the log: never change it. It stays valid, but keeps its whole batch in memory, unlike a copy. */
   readonly payload: Uint8Array;
 }
 
@@ -19,7 +19,7 @@ export interface AppliedCommand {
 export interface StoredSnapshot {
   readonly index: number;
   readonly term: number;
-  /** Log time of that entry, in milliseconds. */
+  /** Log time of the entry at `index`, in milliseconds. */
   readonly time: number;
   /**
    * Reads the verified bytes that the app wrote, possibly in different chunks. May be called again or ended early.
@@ -30,15 +30,15 @@ export interface StoredSnapshot {
 
 /** Describes the chunks that the app has yielded so far. */
 export interface WrittenBytes {
-  /** CRC-32C of those chunks. */
+  /** CRC-32C of the chunks that the app has yielded so far. */
   readonly checksum: number;
 }
 
 /** A part of a state, such as one of the app's files. Each part is a file or object of the snapshot store. */
 export interface StatePart {
   /**
-   * Only for an immutable part: at most 256 characters that never name other bytes, on any node. Use a hash of the
-   * content or a random id, and no counter.
+   * A name, only for an immutable part: at most 256 characters that never name other bytes, on any node. Use a hash of
+   * the content or a random id, and no counter.
    */
   readonly name?: string | undefined;
   /** As `SnapshotSource.read`. */
@@ -63,7 +63,7 @@ export interface SnapshotSource {
    * Make parts of megabytes: each costs a sync or an upload, and a snapshot has fewer than 100,000.
    */
   readInParts?(): Iterable<StatePart>;
-  /** Called once, at the end, whether it was read or not. */
+  /** Releases the source. Called once, at the end, whether the source was read or not. */
   release?(): void;
 }
 

@@ -83,8 +83,8 @@ export interface AppComparison {
   /** @internal The version of the app in force. A new one causes a scan, and ends a dispute. */
   readonly version?: () => number;
   /**
-   * @internal Defined while a replay of the log runs no code of the app. It names what else the result depends on, such
-   * as the build of SQLite.
+   * @internal What the result of a replay depends on besides the log, such as the build of SQLite. Defined while a
+   * replay runs no code of the app.
    */
   readonly replayBuild?: () => string | undefined;
   /**
@@ -111,7 +111,7 @@ export interface RaftApp {
   /**
    * Applies committed commands in order and returns one response for each. Must be deterministic: the same commands
    * give the same state and responses on every replica. They may depend on `time`, but not on clocks, randomness or
-   * I/O.
+   * I/O. The responses of one call need a buffer each. The next call may reuse those.
    *
    * The app reports its own failures as responses. If it throws or rejects, its group stops on this node with
    * `AppFailedError`, and the batch is neither retried immediately nor skipped. The error names the first command of
@@ -122,8 +122,14 @@ export interface RaftApp {
   /** Like `apply`, but in steps. Replaces `apply` if defined. Queries wait for the last step. */
   applyInSteps?(commands: readonly AppliedCommand[]): Steps<readonly Uint8Array[]>;
 
-  /** Reads the current state without changing it. A throw fails only this query. */
+  /**
+   * Reads the current state without changing it. A throw fails only this query. Several asynchronous queries run at
+   * once, so those cannot share a buffer for their results.
+   */
   query(request: Uint8Array): MaybePromise<Uint8Array>;
+
+  /** @internal Whether the app never reads or changes a response or query result again, so that it needs no copy. */
+  readonly hasNewResponses?: boolean;
 
   /** @internal Whether a response of `apply` encodes an `AppError`, with which the app has refused its command. */
   isRefusal?(response: Uint8Array): boolean;
@@ -164,7 +170,7 @@ export interface RaftApp {
    */
   fold?(old: StoredSnapshot | undefined, commands: AsyncIterable<readonly AppliedCommand[]>): SnapshotSource;
 
-  /** For an app that keeps its state in its own files. It needs `snapshot` too. */
+  /** The checkpoints of an app that keeps its state in its own files. The app needs `snapshot` too. */
   readonly durableState?: DurableState | undefined;
 
   /** Called after each batch. Returns whether to take a snapshot now, or with `durableState` a checkpoint. */
@@ -198,7 +204,7 @@ export interface RaftApp {
    */
   runCalls?(kind: 'command' | 'query', loop: () => void): void;
 
-  /** @internal For an app whose entries hold what a command has changed. It needs `prepareEntry` too. */
+  /** @internal The evaluator of an app whose entries hold what a command has changed. It needs `prepareEntry` too. */
   readonly entryEvaluator?: Evaluator;
 
   /**

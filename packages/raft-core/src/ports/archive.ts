@@ -3,7 +3,7 @@
  * and `-`. Each method throws a `RaftError`, and ends soon after its signal fires.
  */
 export interface Archive {
-  /** Names it in messages, without credentials. */
+  /** Names the archive in messages, without credentials. */
   readonly location: string;
   /** Stores an object durably, all or nothing. If the name exists, either object stays. A chunk may be reused. */
   put(name: string, bytes: AsyncIterable<Uint8Array> | Iterable<Uint8Array>, signal?: AbortSignal): Promise<void>;
@@ -11,7 +11,7 @@ export interface Archive {
   get(name: string, signal?: AbortSignal): AsyncIterable<Uint8Array>;
   /** The names below a folder, which ends with `/`, in any order. */
   list(folder: string, signal?: AbortSignal): AsyncIterable<string>;
-  /** A missing object is no error. */
+  /** Deletes an object. A missing one is no error. */
   delete(name: string, signal?: AbortSignal): Promise<void>;
   /**
    * @internal Deletes what a crash has left of a `put`: each unfinished upload whose name matches, that began before
@@ -25,6 +25,6 @@ export interface Archive {
     },
     signal?: AbortSignal,
   ): Promise<void>;
-  /** Frees its connections. */
+  /** Frees the archive's connections. */
   close?(): void;
 }

@@ -49,7 +49,7 @@ export interface DurableState {
   /** @internal Whether the files lack a part of the present state. The node takes snapshots meanwhile. */
   readonly isSuspended?: () => boolean;
 
-  /** For an app that changes its files in place, so that they can be ahead of the checkpoint. */
+  /** The stored position and responses of an app that changes its files in place, perhaps ahead of the checkpoint. */
   readonly applied?: AppliedState;
 
   /** Below this cluster version the node takes snapshots instead, so that older builds can still open its data. */
@@ -82,7 +82,7 @@ export interface Checkpoint extends Pick<SnapshotSource, 'read' | 'release'> {
 
 /** What `open` needs, so that offline tools can check it without the app. */
 export interface CheckpointFiles {
-  /** The path of their folder. It is checked only if it lies directly in `state` of the data directory. */
+  /** The path of the files' folder. It is checked only if it lies directly in `state` of the data directory. */
   readonly folder: string;
   /** The least size of each file, by its name. Only the first 2,000 files are checked. */
   readonly minBytes: Readonly<Record<string, number>>;
@@ -95,7 +95,7 @@ export interface CheckpointFiles {
  * that are durable in the local log, and after a start only those after its position.
  */
 export interface AppliedState {
-  /** Called while the app is idle. */
+  /** The last command in the app's files. Called while the app is idle. */
   position(): AppliedPosition;
 
   /**

@@ -8,7 +8,7 @@ export interface EntrySlot {
   readonly isIdle: boolean;
   /** The size of the largest payload. */
   readonly maxBytes: number;
-  /** That of the last configuration in the log. Default: 0. */
+  /** The cluster version of the last configuration in the log. Default: 0. */
   readonly clusterVersion?: number;
 }
 

@@ -2,11 +2,11 @@ import type { NodeId } from '../model/ids.js';
 
 /** @internal What this replica knows from the comparison of replicas. */
 export interface ComparisonStatus {
-  /** Whether it takes part in the comparison, and could replace the states of the others as the leader. */
+  /** Whether the replica takes part in the comparison, and could replace the states of the others as the leader. */
   readonly isOn: boolean;
-  /** Whether it differs from another replica, or may. */
+  /** Whether the replica differs from another replica, or may. */
   readonly hasAlarm: boolean;
-  /** Whether its complete state has equalled that of a majority since its start. */
+  /** Whether the replica's complete state has equalled that of a majority since its start. */
   readonly hasAgreed: boolean;
   /** The first applied command whose result is not compared yet; Infinity if there is none. */
   readonly firstUnreported: number;
@@ -18,7 +18,7 @@ export interface RollbackBackupOptions {
   readonly from: number;
   /** The highest cluster version that the release before can restore. */
   readonly clusterVersion: number;
-  /** Whether that release can read the present state. It is called between two batches. */
+  /** Whether the release before can read the present state. Called between two batches. */
   readonly isReadable: () => boolean;
 }
 

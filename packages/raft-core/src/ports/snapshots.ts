@@ -21,14 +21,14 @@ export interface SnapshotName {
 export interface SavedSnapshot {
   readonly tag: SnapshotTag;
   readonly size: number;
-  /** CRC-32C of all its bytes. */
+  /** CRC-32C of all the resource's bytes. */
   readonly checksum: number;
 }
 
 /** A resource that its owner holds. */
 export interface ListedSnapshot {
   readonly tag: SnapshotTag;
-  /** Undefined if unknown, as for an incomplete multipart upload. */
+  /** The size in bytes. Undefined if unknown, as for an incomplete multipart upload. */
   readonly size: number | undefined;
   /** Whether the resource is uncommitted. It can be deleted, or resumed if the store supports that, but not opened. */
   readonly partial: boolean;

@@ -18,7 +18,7 @@ import type { ThreadCaller } from './thread-call.js';
 export interface PeerIdentity {
   readonly node: NodeId;
   readonly store: StoreId;
-  /** Generated at each start of a host, so that a restart can be detected. */
+  /** A number that is generated at each start of a host, so that a restart can be detected. */
   readonly incarnation: number;
   /** Range of cluster versions that the peer's build understands. */
   readonly clusterVersionMin: number;
@@ -235,7 +235,7 @@ export interface Transport {
   /** @internal The connections of clients, and their limit. Undefined before the start. */
   clientConnections?(): { readonly used: number; readonly limit: number } | undefined;
 
-  /** @internal It is another function after each change of the certificates. */
+  /** @internal Prepares the calls of `AppHost.threadCalls`. It is replaced at each change of the certificates. */
   readonly threadCaller?: ThreadCaller | undefined;
 
   /** Ends every connection and listener, and everything that `start` began. Idempotent. */
@@ -273,7 +273,7 @@ export interface ClientConnection {
    * settled synchronously.
    */
   callThen?(request: ServiceRequest, options: CallOptions, end: ResponseEnd): void;
-  /** Ends when the server ends it, when the caller leaves the loop, or when `signal` fires; throws as `call` does. */
+  /** Streams responses until the server ends, the caller leaves the loop, or `signal` fires; throws as `call` does. */
   stream(request: StreamRequest, options?: CallOptions): AsyncIterable<StreamItem>;
   /**
    * Sends `messages` while yielding responses. Starts when iterated. Like `stream`, it ends when the responses end,
@@ -320,7 +320,7 @@ export interface ClientTransport {
 }
 
 export interface RefusalDetails {
-  /** Why, for programs: a value of `RaftError.reason`. */
+  /** Why the connection was refused, for programs: a value of `RaftError.reason`. */
   readonly kind?: string | undefined;
   /** The peer, if a dial of this node has failed. */
   readonly dialled?: NodeId | undefined;

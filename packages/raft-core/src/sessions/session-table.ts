@@ -1,3 +1,4 @@
+import { isBytes } from '../internal/is-bytes.js';
 import { copyBytes } from '../model/copy-bytes.js';
 import { EntryKind } from '../model/entry.js';
 import { AppliedResponseEvictedError, type RaftError } from '../model/errors.js';
@@ -29,7 +30,7 @@ export interface FrozenSessions {
 
 const NO_RESPONSE = new Uint8Array(0);
 
-/** Created with the first session. */
+/** The parts of a table that are created with its first session. */
 interface Sessions {
   readonly registry: SessionRegistry;
   readonly cache: ResponseCache;
@@ -47,7 +48,7 @@ type DeferredChange = { readonly index: number } & ({ readonly ended: number } |
  * of batch boundaries.
  */
 export class SessionTable {
-  /** Created lazily, because most groups never have a session. */
+  /** The registry and the cache. They are created lazily, because most groups never have a session. */
   #sessions: Sessions | undefined;
   #currentIndex = 0;
   #settings: GroupSettings;
@@ -122,8 +123,7 @@ export class SessionTable {
     switch (decision.type) {
       case 'apply':
         // Copy, because the app or the caller may reuse the bytes.
-        if (session !== 0 && response !== undefined)
-          this.#initialized.cache.add(session, sequence, copyBytes(response));
+        if (session !== 0 && isBytes(response)) this.#initialized.cache.add(session, sequence, copyBytes(response));
         return response;
       case 'done':
         return kind === EntryKind.Session ? NO_RESPONSE : undefined;

@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream';
 import { expect } from 'chai';
 import fc from 'fast-check';
 import { describe, it } from 'mocha';
@@ -23,6 +24,11 @@ describe('ChunkReader', () => {
         expect(taken.map((bytes) => [...bytes])).to.deep.equal(lengths.map((length) => all.splice(0, length)));
       }),
     );
+  });
+
+  it('refuses a stream of text, such as that of a file opened with an encoding', async () => {
+    const reader = new ChunkReader(Readable.from(['text'])[Symbol.asyncIterator]());
+    expect(await reader.take(1).catch((error: unknown) => error)).to.include({ code: 'INVALID_ARGUMENT' });
   });
 
   it('reads no further than needed, and does not allocate a corrupt length', async () => {

@@ -11,6 +11,11 @@ describe('the data of an AppError', () => {
     expect(new AppError('A', '', { details: Uint8Array.of(8, 1) })).not.to.have.property('data');
   });
 
+  it('is what a warning suggests for details that are no bytes', () => {
+    const lines = warningsOf(() => new AppError('TEXT_DETAILS', '', { details: 'text' as never }));
+    expect(lines.join()).to.include('TEXT_DETAILS are no Uint8Array: pass them as `data`');
+  });
+
   it('is dropped with a warning if it is too large or no JSON', () => {
     const cycle: unknown[] = [];
     cycle.push(cycle);

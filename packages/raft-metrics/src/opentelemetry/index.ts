@@ -9,9 +9,9 @@ import type { Labels } from '../series.js';
 import { nameOf, unitOf } from './names.js';
 
 export interface OpenTelemetryOptions {
-  /** From the application's own provider. */
+  /** A meter from the application's own provider. */
   readonly meter: Meter;
-  /** Added to every value. Distinguishes hosts in one process, which share the meter's instruments. */
+  /** Labels added to every value. They distinguish hosts in one process, which share the meter's instruments. */
   readonly attributes?: Labels;
 }
 

@@ -24,7 +24,7 @@ export interface MetricsServiceOptions {
   readonly metrics?: CountedMetrics;
   /** The app's metrics, listed after the host's. */
   readonly sources?: readonly MetricSource[];
-  /** Streams at once, over all clients; more are refused as overloaded. By default 32. */
+  /** The limit on open streams, over all clients; more are refused as overloaded. By default 32. */
   readonly maxWatchers?: number;
   /** Default: the system clock. */
   readonly clock?: Clock;
@@ -41,7 +41,7 @@ const MAX_READS = 64;
  * pass the same `CountedMetrics` as `metrics` here and to `PrometheusMetrics.attach`.
  */
 export class MetricsService implements Disposable {
-  /** To be mounted on the host. */
+  /** The service to mount on the host. */
   readonly mounted: MountedService;
   readonly #host: RaftHost;
   readonly #counted: CountedMetrics;

@@ -6,7 +6,7 @@
 // 3. Order: no call overtakes an earlier one of its client.
 // 4. Service: each call that waits without a limit gets the lock.
 
-/** Takes `weight` of `permits`. A mutex or a writer takes 1 of 1, and a reader 1 of Infinity. */
+/** A share of a lock: `weight` of `permits`. A mutex or a writer takes 1 of 1, and a reader 1 of Infinity. */
 export interface Share {
   readonly permits: number;
   readonly weight: number;
@@ -15,15 +15,15 @@ export interface Share {
 export interface LockCall extends Share {
   readonly client: string;
   readonly name: string;
-  /** Whether it may end without the lock, as after an abort or a limited wait. */
+  /** Whether the call may end without the lock, as after an abort or a limited wait. */
   readonly mayFail: boolean;
-  /** Whether rule 3 applies to it. */
+  /** Whether rule 3 applies to the call. */
   readonly isOrdered: boolean;
   hold?: {
     readonly token: number;
     /** If two holds are known to have one session, rule 3 applies even if they fit together. */
     readonly session?: string | undefined;
-    /** From when until when the lock had to protect the work. */
+    /** The start of the interval in which the lock had to protect the work. `to` is its end. */
     readonly from: number;
     to: number;
   };

@@ -96,12 +96,12 @@ export class LinkProxy {
     this.#shape = { roundTrip, rate, dialDelay };
   }
 
-  /** Closes all open connections. New ones work. */
+  /** Closes all open connections. New connections still work. */
   cut(): void {
     for (const connection of this.#open) connection.cut();
   }
 
-  /** Holds both directions of all open connections, like a partition. New ones work. */
+  /** Holds both directions of all open connections, like a partition. New connections still work. */
   freeze(): void {
     for (const connection of this.#open) {
       connection.hold('up', true);
@@ -109,7 +109,7 @@ export class LinkProxy {
     }
   }
 
-  /** Cuts all connections and frees the port. It may be called again. */
+  /** Cuts all connections and frees the port. A repeated call is harmless. */
   async close(): Promise<void> {
     this.cut();
     await new Promise((resolve) => this.#server.close(resolve));

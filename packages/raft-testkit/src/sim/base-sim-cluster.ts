@@ -352,12 +352,12 @@ export class BaseSimCluster {
       : this.calls.write(callee, command, options.padding ?? 0, forwarded(options), done);
   }
 
-  /** A command in a session; see `SimCalls`. */
+  /** Begins a command in a session; see `SimCalls`. */
   beginInSession(command: SimCommand, padding: number, done: (end: CallEnd) => void): SessionWrite {
     return this.calls.beginInSession({ index: -1, ledger: this.ledger(command.group) }, command, padding, done);
   }
 
-  /** Returns false if the node is down or has not started. */
+  /** Sends one attempt of a session write to a node. Returns false if the node is down or has not started. */
   tryInSession(node: SimNode, write: SessionWrite, options: ApplyOptions, done: (end: CallEnd) => void): boolean {
     warnOfUnknownOptions('SimCluster.tryInSession', options, APPLY_OPTIONS);
     const callee = this.#callee(node, write.call.command?.group ?? 0);

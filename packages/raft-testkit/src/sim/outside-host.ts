@@ -25,11 +25,11 @@ export function outsideDisk({ kernel, network }: SimCluster): SimDisk {
 
 export interface OutsideOptions {
   readonly disk: SimDisk;
-  /** Default: an empty store that ends with the process. */
+  /** The snapshot store. Default: an empty store that ends with the process. */
   readonly snapshots?: SimSnapshotStorage;
-  /** The index of its address on the network. */
+  /** The index of the process's address on the network. */
   readonly address: number;
-  /** Default: as the node's next start. */
+  /** Whether the process bootstraps or joins. Default: as the node's next start. */
   readonly begins?: SimNode['begins'];
   /** Wraps the handlers of the host, to see what its transport reports. */
   readonly observe?: (handlers: TransportHandlers) => TransportHandlers;

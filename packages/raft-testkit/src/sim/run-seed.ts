@@ -154,7 +154,7 @@ function configureNodes({ nodes }: SimCluster, scenario: Scenario): void {
   }
 }
 
-/** Returns the nodes that start late. */
+/** Starts the nodes, some of them after a delay. Returns the nodes that start late. */
 function startNodes({ nodes, kernel }: SimCluster, { nodes: members, lateStart, duration }: Scenario): SimNode[] {
   const late = nodes.slice(members - (lateStart?.nodes ?? 0), members);
   for (const node of nodes) {
@@ -211,7 +211,7 @@ async function checkRecovered(cluster: SimCluster, scenario: Scenario, groups: N
   if (scenario.failover === true && isSound()) await checkFailover(cluster);
 }
 
-/** That phase copies no files of apps, and cannot settle a dispute between replicas. */
+/** The forced recovery phase copies no files of apps, and cannot settle a dispute between replicas. */
 function isRecoveryDue(cluster: SimCluster, { forcedRecovery, durable }: Scenario): boolean {
   const isSound = cluster.kernel.violation === undefined && cluster.ledger(0).corrupted.size === 0;
   return forcedRecovery === true && durable === undefined && isSound;

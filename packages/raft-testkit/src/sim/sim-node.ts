@@ -86,10 +86,10 @@ interface Incarnation {
   readonly clock: SimClock;
   readonly transport: ServingTransport;
   readonly apps: RaftApp[];
-  /** The groups that it has begun to create. */
+  /** The groups that this incarnation has begun to create. */
   readonly creating: Set<number>;
   host: RaftHost | undefined;
-  /** By group; undefined for a group that this host has not created yet. */
+  /** The checker of each group; undefined for a group that this host has not created yet. */
   checkers: (GroupChecker | undefined)[];
   /** A fault was injected that may stop a group. */
   excused: boolean;
@@ -109,16 +109,16 @@ export class SimNode {
   lost = false;
   /** The disk was restored from an old copy. */
   hasOldCopy = false;
-  /** @internal Whether it was the only voter of a group at its last start. */
+  /** @internal Whether the node was the only voter of a group at its last start. */
   hasStartedAlone = false;
   readonly disk: SimDisk;
   readonly snapshots: SimSnapshotStorage;
   settings: NodeSettings;
   /** The cluster versions that the node's build supports, from the next start on. */
   build: BuildVersions = BUILD_VERSIONS;
-  /** Whether that build supports rest. */
+  /** Whether the node's build supports rest. */
   knowsRest = true;
-  /** @internal The `notBefore` of its certificate, from the next start on. Undefined: it has none. */
+  /** @internal The `notBefore` of the node's certificate, from the next start on. Undefined: it has none. */
   certificateDate: number | undefined;
   /** @internal See `HostOptions.autoRenew`. */
   autoRenew: boolean | undefined;
@@ -126,9 +126,9 @@ export class SimNode {
   failingStarts = 0;
   /** @internal While true, an `OutsideHost` has the node's address, and the node does not start. */
   isAddressTaken = false;
-  /** @internal If defined, it starts with this bootstrap record in place of the plain list of members. */
+  /** @internal If defined, the node starts with this bootstrap record in place of the plain list of members. */
   bootstrapRecord: readonly MemberOption[] | undefined;
-  /** @internal Undefined: the apps keep their state in memory. A lost or restored disk leaves them as they are. */
+  /** @internal The apps' files, which a lost or restored disk leaves as they are. Undefined: state is in memory. */
   files: AppFiles | undefined;
   readonly #deps: SimNodeDeps;
   readonly #outvoted = new OutvotedChecker();
@@ -162,18 +162,18 @@ export class SimNode {
     );
   }
 
-  /** Undefined until the host has started. */
+  /** The node's replica of a group. Undefined until the host has started. */
   group(index: number): RaftGroup | undefined {
     return this.#incarnation?.checkers[index]?.group;
   }
 
-  /** @internal Undefined unless this replica of the group runs. */
+  /** @internal The consensus state of a replica of the group. Undefined unless that replica runs. */
   stateOf(index: number, replica: number): Readonly<ConsensusState> | undefined {
     const state = this.group(index)?.consensusState;
     return state !== undefined && numberOfReplica(state.identity.node) === replica ? state : undefined;
   }
 
-  /** Undefined if the node is down or runs a custom app. */
+  /** The `SimApp` of a group. Undefined if the node is down or runs a custom app. */
   app(index: number): SimApp | undefined {
     const app = this.#incarnation?.apps[index];
     return app instanceof SimApp ? app : undefined;
@@ -421,7 +421,7 @@ export class SimNode {
           this.#trace(TraceEvent.Start, `runs ${group} again`);
         },
         whileAlive(process, (error: unknown) => {
-          // Expected if two restarts overlap, or if the disk has failed, in which case the process is restarted later.
+          // These errors are expected if two restarts overlap, or if the disk has failed (the process restarts later).
           if (!(error instanceof RaftError) || !['GROUP_EXISTS', 'CLOSED', 'STORAGE_FAILED'].includes(error.code))
             this.#deps.kernel.violate('group stopped', `${this.id} does not start ${group} again: ${String(error)}`);
         }),

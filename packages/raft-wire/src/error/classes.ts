@@ -48,7 +48,7 @@ import {
   UnknownEntryError,
 } from '@lolraft/raft-core/client/internal';
 
-/** Codes without their own class map to `RaftError`. */
+/** The error class of each code. Codes without their own class map to `RaftError`. */
 const CLASSES = {
   INVALID_ARGUMENT: InvalidArgumentError,
   ENTRY_TOO_LARGE: EntryTooLargeError,

@@ -24,7 +24,7 @@ const OUTCOMES: Readonly<Record<Outcome, proto.Outcome>> = {
   unknown: proto.Outcome.OUTCOME_UNKNOWN,
 };
 
-/** The message is cut to 4,096 bytes of UTF-8. */
+/** Encodes an error. Its message is cut to 4,096 bytes of UTF-8. */
 export function encodeError(error: WireError): Uint8Array {
   const writer = new WireWriter(256);
   proto.RaftError.encode(errorToProto(error), writer);

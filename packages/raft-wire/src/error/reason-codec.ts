@@ -27,7 +27,7 @@ export function reasonToProto({ reason, facts = {} }: Grounds): proto.Reason.$Pr
   };
 }
 
-/** A name with another syntax counts as absent. @throws {ProtocolError} if a fact is too long. */
+/** Decodes a reason. One with a malformed name counts as absent. @throws {ProtocolError} if a fact is too long. */
 export function reasonFromProto(m: proto.Reason.$Properties | null | undefined): Grounds | undefined {
   if (!m) return undefined;
   const { name, nodeId, peerId, clusterId, refusalMessage, refusalName, refusalNodeId, groups } = scalars(m);

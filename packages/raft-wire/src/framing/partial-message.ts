@@ -24,7 +24,7 @@ export class PartialMessage {
   add(piece: Uint8Array): void {
     const needed = this.#received + piece.length;
     if (needed > this.#block.length) {
-      const grown = new Uint8Array(Math.min(this.total, Math.max(needed, this.#block.length * 2)));
+      const grown = new Uint8Array(Math.min(this.total, 2 * needed));
       grown.set(this.#block.subarray(0, this.#received));
       this.#block = grown;
     }

@@ -16,7 +16,7 @@ export type LinkMessage =
 export const LINK_MESSAGE_BYTES = 16;
 const MAX_REASON_BYTES = 1024;
 
-/** The reason of a goodbye is cut to 1,024 bytes of UTF-8. */
+/** Encodes a link message. The reason of a goodbye is cut to 1,024 bytes of UTF-8. */
 export function encodeLinkMessage(message: LinkMessage): Uint8Array {
   const writer = new WireWriter(LINK_MESSAGE_BYTES + (message.type === 'frame' ? message.frame.length : 0));
   switch (message.type) {
@@ -39,7 +39,7 @@ export function encodeLinkMessage(message: LinkMessage): Uint8Array {
 }
 
 /**
- * Takes ownership of `bytes`, of which a frame is a view.
+ * Decodes a link message. Takes ownership of `bytes`, of which a frame is a view.
  * @throws {ProtocolError}
  */
 export function decodeLinkMessage(bytes: Uint8Array): LinkMessage {

@@ -112,7 +112,7 @@ export function encodeMethodRequest(request: Request): Uint8Array {
 }
 
 /**
- * Takes ownership of `bytes`, as `decodeClientFrame` does.
+ * Decodes a request. Takes ownership of `bytes`, as `decodeClientFrame` does.
  * @throws {ProtocolError} on an invalid or unknown request.
  */
 export function decodeMethodRequest(type: Request['type'], bytes: Uint8Array): ServiceRequest | StreamRequest {
@@ -124,7 +124,7 @@ export function encodeMethodResponse(response: Response): Uint8Array {
   return RESPONSES[response.type].encode(responseToProto(response));
 }
 
-/** Takes ownership of `bytes`. @throws {ProtocolError} */
+/** Decodes a response. Takes ownership of `bytes`. @throws {ProtocolError} */
 export function decodeMethodResponse(type: Response['type'], bytes: Uint8Array): ServiceResponse {
   return decoding('a response', () => responseFromProto(RESPONSES[type].decode(bytes)));
 }
@@ -134,7 +134,7 @@ export function encodeMethodItem(item: Item): Uint8Array {
   return ITEMS[item.type].encode(itemToProto(item));
 }
 
-/** Takes ownership of `bytes`. @throws {ProtocolError} */
+/** Decodes a stream item. Takes ownership of `bytes`. @throws {ProtocolError} */
 export function decodeMethodItem(type: keyof typeof ITEMS_OF, bytes: Uint8Array): StreamItem {
   return decoding('an item', () => {
     const item = itemFromProto(ITEMS[ITEMS_OF[type]].decode(bytes));

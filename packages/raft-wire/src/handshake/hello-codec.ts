@@ -40,7 +40,7 @@ export function encodeHello(hello: Hello): Uint8Array {
 }
 
 /**
- * Does not retain `bytes`.
+ * Decodes a hello without retaining `bytes`.
  * @throws {ProtocolError} if the hello is malformed, or has an invalid id, range or length.
  */
 export function decodeHello(bytes: Uint8Array): Hello {

@@ -65,7 +65,7 @@ function toProto(reply: HelloReply): proto.HelloReply.$Properties {
 }
 
 /**
- * Does not retain `bytes`. The caller must check that the protocol version is one that it offered.
+ * Decodes a reply without retaining `bytes`. The caller must check that the protocol version is one that it offered.
  * @throws {ProtocolError} if the reply is malformed, or has an invalid id, range or length.
  */
 export function decodeHelloReply(bytes: Uint8Array): HelloReply {

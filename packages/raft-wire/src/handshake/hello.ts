@@ -8,7 +8,7 @@ export const PROTOCOL_MAX = 1;
 /** The dialler's first message. */
 export type Hello = PeerHello | ClientHello;
 
-/** Sent by a node. It supports the protocol versions from `protocolMin` to `protocolMax`, inclusive. */
+/** The hello of a node, which supports the protocol versions from `protocolMin` to `protocolMax`, inclusive. */
 export interface PeerHello {
   readonly type: 'peer';
   readonly protocolMin: number;
@@ -18,7 +18,7 @@ export interface PeerHello {
   readonly target: NodeId | undefined;
   /** Proof of membership, if the cluster requires it. 1 to 4,096 bytes. Never logged. */
   readonly token: Uint8Array | undefined;
-  /** The sender's advertised address. Not sent if longer than 512 characters. */
+  /** The sender's advertised address. It is not sent if longer than 512 characters. */
   readonly address?: string;
   /** The address that was dialled, if the receiver did not respond at its configured one. */
   readonly dialledAddress?: string;
@@ -26,7 +26,7 @@ export interface PeerHello {
   readonly knowsCopies?: true;
 }
 
-/** From a client. Credentials come with its calls. */
+/** The hello of a client. Credentials come with the client's calls. */
 export interface ClientHello {
   readonly type: 'client';
   readonly protocolMin: number;
@@ -55,7 +55,7 @@ export interface ClientAccepted {
 export interface HelloRefused {
   readonly type: 'refused';
   readonly reason: RefusalReason;
-  /** Human-readable. Truncated to 1,024 bytes of UTF-8 when encoded. */
+  /** The reason as text for people. It is truncated to 1,024 bytes of UTF-8 when encoded. */
   readonly message: string;
   /** With `wrong_node`: the node that refuses. */
   readonly node?: NodeId;

@@ -22,7 +22,7 @@ type SnapshotFields = Pick<
   'snapshotOffer' | 'snapshotReply' | 'snapshotPull' | 'snapshotChunk' | 'snapshotGone'
 >;
 
-/** Enough for the longest tag and the largest possible configuration. */
+/** The size limit of a snapshot record: enough for the longest tag and the largest possible configuration. */
 const MAX_RECORD_BYTES = 4 * 1024 * 1024;
 
 const STATUSES = new Names<SnapshotReply['status'], proto.SnapshotReplyStatus>({

@@ -134,20 +134,25 @@ export function decodeClientFrame(bytes: Uint8Array): ClientMessage[] {
   });
 }
 
-function callFromProto(m: proto.Call): CallMessage {
-  const { timeout } = m;
+/** A write or a query as its receiver would decode it, but with the same payload. It checks no 64-bit number. */
+export function checkedCall(message: CallMessage): CallMessage {
+  return callFromProto(callToProto(message));
+}
+
+function callFromProto(m: proto.Call.$Properties): CallMessage {
+  const { timeout, traceparent, tracestate, credential } = m;
   const call: CallMessage = {
     type: 'call',
-    id: callId(m.id),
+    id: callId(scalars(m).id),
     timeout: timeout === undefined || timeout === null ? undefined : inRange('a timeout', timeout, 1, MAX_INT32),
-    traceparent: m.traceparent === '' ? undefined : printable('a traceparent', m.traceparent, MAX_TRACEPARENT),
-    credential: m.credential === '' ? undefined : printable('a credential', m.credential, MAX_CREDENTIAL),
+    traceparent: traceparent ? printable('a traceparent', traceparent, MAX_TRACEPARENT) : undefined,
+    credential: credential ? printable('a credential', credential, MAX_CREDENTIAL) : undefined,
     request: m.invokeDuplex ? duplexFromProto(m.invokeDuplex) : requestFromProto(m),
   };
-  if (!m.forwarded && m.tracestate === '') return call;
+  if (!m.forwarded && !tracestate) return call;
   return {
     ...call,
     ...(m.forwarded ? { forwarded: true } : undefined),
-    ...(m.tracestate === '' ? undefined : { tracestate: printable('a tracestate', m.tracestate, MAX_TRACESTATE) }),
+    ...(tracestate ? { tracestate: printable('a tracestate', tracestate, MAX_TRACESTATE) } : undefined),
   };
 }

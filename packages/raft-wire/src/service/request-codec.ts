@@ -17,7 +17,7 @@ import { memberIdFromWire, memberIdToWire } from './member-id.js';
 import { addReplicaFromProto, addReplicaToProto, changesFromProto, changesToProto } from './membership-codec.js';
 import { wantedFromProto, wantedToProto } from './settings-codec.js';
 
-/** By their numbers on the wire. */
+/** The steps of an erasure, indexed by their numbers on the wire. */
 const ERASURE_STEPS = [undefined, 'leader', 'replica', 'host'] as const;
 
 type Request = ServiceRequest | StreamRequest;
@@ -229,7 +229,7 @@ function invocationToProto({ service, method, payload }: Invocation): proto.Invo
   };
 }
 
-/** The method may retain the payload. See `decodeClientFrame`. */
+/** Decodes a call to a mounted service, whose method may retain the payload. See `decodeClientFrame`. */
 function invocationFromProto(m: proto.InvokeRequest.$Properties): Invocation {
   const { service, method, payload } = scalars(m);
   return {

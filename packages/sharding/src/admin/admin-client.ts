@@ -146,7 +146,7 @@ export class AdminClient {
     }
   }
 
-  /** During a conversion to shards, the hosts have no directory yet. */
+  /** Reads the map. Returns the empty map during a conversion to shards, while the hosts have no directory yet. */
   async #mapOrNone(): Promise<ShardMap> {
     try {
       return await this.map();
@@ -163,7 +163,7 @@ export class AdminClient {
   }
 }
 
-/** Undefined if the host runs without shards. */
+/** The map that a host knows; undefined if the host runs without shards. */
 function mapOfAnyHost(host: AnyHost): Promise<ShardMap | undefined> {
   return host.map().catch((error: unknown) => {
     if (error instanceof MethodNotFoundError) return undefined;

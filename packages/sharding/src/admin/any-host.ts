@@ -44,7 +44,7 @@ export class AnyHost {
       map: await fetchRoutes(this.#client, address, SURVEY_TIMEOUT_MS),
     }));
     try {
-      // A host with an empty directory has no map yet, so it counts only if no other has one.
+      // A host with an empty directory has no map yet, so it counts only if no other host has a map.
       const withMap = responses.map(async (response) => {
         if ((await response).map.epoch === 0) throw new UnavailableError('the host has no map', 'not_applied');
         return response;

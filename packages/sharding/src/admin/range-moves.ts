@@ -64,7 +64,7 @@ export class RangeMoves {
   }
 
   /**
-   * Calls `requestOf` again whenever the map has changed concurrently. If it returns undefined, nothing has to move.
+   * Makes the move that `requestOf` returns, if any. Calls it again whenever the map has changed concurrently.
    */
   async #moveBy(
     options: AdminCallOptions,
@@ -84,7 +84,8 @@ export class RangeMoves {
   }
 
   /**
-   * The target would refuse the first piece, which cancels the move without a reason for its caller.
+   * Refuses a move between groups of different shapes. Otherwise the target would refuse the first piece, which
+   * cancels the move without a reason for its caller.
    * @throws {AppError} `SHARDS_DIFFER`
    */
   async #checkShapes(map: ShardMap, { range, to }: MoveRequest): Promise<void> {
@@ -126,8 +127,8 @@ export class RangeMoves {
 }
 
 /**
- * The directory responds with any move of the same range, whatever its target. It must keep doing so, because released
- * builds apply the same log.
+ * Checks that a running move of the range has the requested target. The directory responds with any move of the same
+ * range, whatever its target. It must keep doing so, because released builds apply the same log.
  * @throws {AppError} with `appCode` `BUSY` if the range is moving with another goal.
  */
 function checkSameGoal(map: ShardMap, { range, to }: MoveRequest): void {

@@ -15,7 +15,7 @@ const UNAVAILABLE_AFTER = 15_000;
 export interface RenewalDeps extends ReconcilerClients {
   readonly view: () => Promise<ServiceView>;
   readonly clock: Clock;
-  /** Milliseconds. */
+  /** Milliseconds for the entire renewal. */
   readonly timeout: number;
   readonly signal: AbortSignal | undefined;
 }
@@ -95,7 +95,8 @@ function hasStoppedWithData(view: ServiceView, group: string, host: string): boo
 }
 
 /**
- * The caller has declared the data directory lost. The member loses its vote now, and regains it with a new directory.
+ * Unbinds a member from the data directory that the caller has declared lost. The member loses its vote now, and
+ * regains it with a new directory.
  */
 async function unbind(
   view: ServiceView,

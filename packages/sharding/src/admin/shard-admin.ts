@@ -199,8 +199,8 @@ export class ShardAdmin implements AsyncDisposable {
   }
 
   /**
-   * @internal Enters a host in the map, if it runs at this address and waits for that. So a mistyped id or address
-   * changes nothing.
+   * @internal Enters a host in the map, if it runs at this address and waits to be entered. So a mistyped id or
+   * address changes nothing.
    */
   async register(id: string, address: string): Promise<void> {
     const map = await this.map();

@@ -15,10 +15,13 @@ interface ShardsStatus {
   readonly findings: Findings;
 }
 
-/** Milliseconds. Longer than a transfer of leadership usually takes. */
+/** Milliseconds before a second survey: longer than a transfer of leadership usually takes. */
 const TRANSFER_WAIT = 300;
 
-/** Hosts report at different moments. So during a transfer, a complete group may seem to have no leader. */
+/**
+ * Surveys the hosts, and does so again if a complete group has no leader. Hosts report at different moments, so a
+ * transfer of leadership can look like that.
+ */
 async function settledView(client: AdminClient): ReturnType<AdminClient['viewIfSharded']> {
   const view = await client.viewIfSharded();
   const groups = view === undefined ? [] : healthOf(view).groups;

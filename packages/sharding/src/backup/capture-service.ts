@@ -30,17 +30,17 @@ export const CAPTURE_SERVICE = 'lol.sharding.v1.Capture';
 
 /** @limit Milliseconds for which a backup of shards holds effects, if it hangs. */
 export const MAX_EFFECT_HOLD = 5_000;
-/** Each backup has up to two calls, and keeps the rows that change meanwhile in memory. */
+/** The limit of concurrent calls. Each backup has up to two, and keeps the rows that change meanwhile in memory. */
 const MAX_CALLS = 32;
 const PART_BYTES = 256 * 1024;
 
 export interface CaptureRequest {
   readonly id: string;
-  /** Only for `Read`. */
+  /** The group whose view is streamed. Only `Read` uses it. */
   readonly group?: string;
 }
 
-/** The response to `Release` is a list of these. */
+/** A group whose hold had no gap. The response to `Release` is a list of such groups. */
 export interface CapturedGroup {
   readonly header: ResourceHeader;
   readonly ranges: readonly KeyRange[];
@@ -48,7 +48,7 @@ export interface CapturedGroup {
 }
 
 interface CaptureDeps {
-  /** @throws {UnavailableError} while it starts. */
+  /** @throws {UnavailableError} while the host starts. */
   readonly host: () => RaftHost;
   readonly clock: Clock;
   readonly holdEffects: HoldEffects;
@@ -101,7 +101,7 @@ export function captureService(deps: CaptureDeps): MountedService {
 class HostCapture {
   readonly #deps: CaptureDeps;
   readonly #views = new Map<string, SnapshotSource>();
-  /** Empty once the hold has ended. */
+  /** The groups whose effects are held. Empty once the hold has ended. */
   #held: readonly HeldGroup[] = [];
   #resume: (() => void) | undefined;
 
@@ -131,7 +131,7 @@ class HostCapture {
     return (await Promise.all(held.map((each) => this.#confirm(each)))).flatMap((group) => group ?? []);
   }
 
-  /** Undefined if another node or group may have run effects of these keys during the hold. */
+  /** Confirms a held group. Undefined if another node or group may have run effects of its keys during the hold. */
   async #confirm({ group: id, ranges, isUnchanged }: HeldGroup): Promise<CapturedGroup | undefined> {
     const host = this.#deps.host();
     try {

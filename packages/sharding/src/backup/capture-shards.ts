@@ -11,9 +11,9 @@ import { awaitLeader, readMap, type ReadShardsOptions, type Visit } from './read
 
 /** Milliseconds for all attempts to capture the shards between elections and moves. */
 const CAPTURE_TIMEOUT = 60_000;
-/** Milliseconds. A host that hangs must not use up the hold of the others. */
+/** Milliseconds for a call of `Hold` or `Capture`. A host that hangs must not use up the hold of the others. */
 const STEP_TIMEOUT = MAX_EFFECT_HOLD / 2;
-/** Any other error only leaves out one host, which matters only if it leads a shard. */
+/** The errors that fail a capture. Any other only leaves out one host, which matters only if it leads a shard. */
 const FATAL: readonly ErrorCode[] = ['ABORTED', 'CLOSED', 'PERMISSION_DENIED', 'UNAUTHENTICATED', 'OVERLOADED'];
 
 /** A host's address, and the id of the capture there. */
@@ -44,7 +44,7 @@ export async function captureShards(shards: ShardClient, visit: Visit, options: 
       await awaitLeader(shards, map, missing, options);
       throw new AppError(NOT_HERE, 'a shard has moved or changed its leader');
     };
-    // It repeats the attempt after `NOT_HERE`, with backoff.
+    // `callAt` repeats the attempt after `NOT_HERE`, with backoff.
     if (!(await shards.callAt('', attempt, { signal, timeout: Math.min(timeout, CAPTURE_TIMEOUT) }))) return false;
     await capture.read(visit);
     return true;
@@ -57,7 +57,7 @@ class Capture implements AsyncDisposable {
   readonly #client: RaftClient;
   readonly #options: ReadShardsOptions;
   readonly #streams: AsyncGenerator<Uint8Array, void>[] = [];
-  /** In the order of keys. */
+  /** The captured shards, in the order of keys. */
   #shards: CapturedShard[] = [];
 
   constructor(client: RaftClient, options: ReadShardsOptions) {

@@ -6,7 +6,7 @@ import { type ResourceHeader, revocationsOf } from '@lolraft/raft-core/internal'
 import { checkPolicy, type ShardPolicy } from '../directory/policy.js';
 import type { HostRemoval, ShardMap } from '../directory/shard-map.js';
 
-/** The cluster version from which a new map may have these fields. An older build would drop them. */
+/** The cluster version from which a new map may have the fields of `Inherited`. An older build would drop them. */
 export const INHERITED_SINCE = 11;
 
 export interface Inherited {
@@ -21,7 +21,7 @@ export function withMap(header: ResourceHeader, { policy = {}, removals = [] }: 
   return { ...header, configuration: { ...configuration, removals: ofHosts }, shardPolicy: policy };
 }
 
-/** Undefined if the backup has neither. @throws {InvalidArgumentError} */
+/** The policy and the removals of a backup; undefined if it has neither. @throws {InvalidArgumentError} */
 export function inheritedFrom(header: ResourceHeader): Inherited | undefined {
   const { shardPolicy: policy = {} } = header;
   checkPolicy(policy);

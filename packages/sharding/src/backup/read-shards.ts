@@ -77,7 +77,10 @@ export function readMap(shards: ShardClient): Promise<ShardMap> {
   });
 }
 
-/** The client's own timeout applies, so a shard without a leader does not use up the long one for the transfer. */
+/**
+ * Waits for the leader of a key's shard. The client's own timeout applies, so a shard without a leader does not use up
+ * the long timeout of the transfer.
+ */
 export async function awaitLeader(
   shards: ShardClient,
   map: ShardMap,

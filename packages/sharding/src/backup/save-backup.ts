@@ -53,14 +53,14 @@ async function* piecesOf(shards: ShardClient, { onSaved, ...options }: ReadShard
   const { readable, writable } = new TransformStream<Piece, Piece>();
   const writer = writable.getWriter();
   const end = new AbortController();
-  // By first key, because a shard whose transfer has failed comes again.
+  // The headers are kept by first key, because a shard whose transfer has failed is visited again.
   const headers = new Map<string, ResourceHeader>();
   const write = async (shard: ShardSnapshot): Promise<void> => {
     for await (const bytes of encodeShard(shard)) await writer.write({ header: shard.header, bytes });
     headers.set(shard.range.from, shard.header);
   };
   const linked = { ...options, signal: AbortSignal.any([options.signal, end.signal]) };
-  // A capture has several calls at each host, and all listen to it.
+  // A capture has several calls at each host, and all listen to this signal.
   setMaxListeners(0, linked.signal);
   const reading = captureShards(shards, write, linked)
     .then((isRead) => (isRead ? undefined : readShards(shards, write, linked)))

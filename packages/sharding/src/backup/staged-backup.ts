@@ -52,7 +52,7 @@ export async function outlineOf(saved: AsyncIterable<SavedShard>, header: Positi
   return { shards, position: { index: index + RESTORE_GAP, term, time: header.time } };
 }
 
-/** Whether the app can follow rule 8. The temporary apps of one with files would share them. */
+/** Whether the app can follow rule 8. An app with files cannot, because its temporary apps would share them. */
 export function canStage(app: JoinableApp): boolean {
   if (app.durableState !== undefined) return false;
   return app.afterRestore !== undefined || app.commandAfterRestore === undefined;
@@ -151,7 +151,7 @@ export class StagedBackup {
   }
 
   /**
-   * The shard that begins at a key. Undefined while it loads: the first call begins that.
+   * The shard that begins at a key. Undefined while it loads: the first call begins the load.
    * @throws {AppError} if the load has failed. The next call tries again.
    */
   shardAt(from: Key): LoadedShard | undefined {
@@ -171,7 +171,7 @@ export class StagedBackup {
     this.#load = undefined;
   }
 
-  /** Also closes the snapshot. A later `shardAt` opens it again. */
+  /** Frees the loaded shard and closes the snapshot. A later `shardAt` opens the snapshot again. */
   close(): Promise<void> {
     this.unload();
     return (this.#queue = this.#queue.then(() => this.#closeCursor()));

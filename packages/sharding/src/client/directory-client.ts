@@ -121,7 +121,7 @@ export class DirectoryClient implements AsyncDisposable {
     return this.#hint.epoch > this.#map.epoch ? this.#hint : this.#map;
   }
 
-  /** @internal As `refresh`. If the directory does not respond soon, it resolves with `recent` once a host has. */
+  /** @internal As `refresh`. If the directory does not respond soon, resolves with `recent` once a host responds. */
   locate(): Promise<ShardMap> {
     this.#locating ??= this.#untilHint(() => true, this.refresh())
       .then(() => this.recent)
@@ -191,7 +191,7 @@ export class DirectoryClient implements AsyncDisposable {
   }
 }
 
-/** Changes the error in place, so that it keeps its class. */
+/** Adds a hint that the cluster may have no shards. It changes the error in place, so that it keeps its class. */
 function withNoShardsHint(error: RaftError): RaftError {
   if (error.code !== 'GROUP_NOT_FOUND') return error;
   const message = `${error.message}: if the cluster runs without shards, use a client or app without shards`;

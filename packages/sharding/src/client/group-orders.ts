@@ -37,7 +37,8 @@ export class GroupOrders {
         return await write();
       } catch (error) {
         if (!(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION') throw error;
-        // A leader of the release before stays below the floor until it is asked, and the keys may be unserved by now.
+        // A leader of the previous release stays below the cluster version floor until it is asked to raise it, and
+        // the keys may be unserved by now.
         await client.raiseClusterVersion(CLUSTER_VERSION);
         return write();
       }
@@ -49,7 +50,7 @@ export class GroupOrders {
     return decodeShardResponse<MoveStatus>(await this.#query(group, { type: 'standing' })).value;
   }
 
-  /** Undefined if the group is in another round. */
+  /** Fetches a piece of a move's copy. Undefined if the group is in another round. */
   async copy(
     group: string,
     request: Omit<Extract<ShardQuery, { type: 'copy' }>, 'type'>,

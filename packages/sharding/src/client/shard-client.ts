@@ -13,6 +13,8 @@ import {
 } from '@lolraft/raft-core';
 import {
   backoff,
+  copyForCall,
+  timeoutError,
   onAbort,
   forwarded,
   warnOfUnknownOptions,
@@ -64,10 +66,10 @@ const BACKOFF = { min: 2, max: 100 };
 const STALE_AFTER = 30_000;
 /** Minimum milliseconds between background refreshes, which a stale map or an unreachable host triggers. */
 const BACKGROUND_INTERVAL = 1_000;
-/** Milliseconds; the longest that timers can wait. */
+/** The timeout that stands for none: the most milliseconds that timers can wait. */
 const NO_TIMEOUT = 2 ** 31 - 1;
 
-/** The group is not where the map had it. */
+/** Error codes which mean that the group is not where the map had it. */
 const ELSEWHERE: ReadonlySet<ErrorCode> = new Set<ErrorCode>([...GROUP_ELSEWHERE, 'UNAVAILABLE']);
 
 /** One call, with all its attempts. */
@@ -96,7 +98,7 @@ export class ShardClient implements AsyncDisposable {
   #readAt = -Infinity;
   #requestedAt = -Infinity;
 
-  /** Connects when it is first used. @throws {InvalidArgumentError} */
+  /** Creates a client, which connects when it is first used. @throws {InvalidArgumentError} */
   constructor(input: ShardClientOptions) {
     warnOfUnknownOptions('ShardClient', input, {
       ...GROUP_CLIENT_OPTIONS,
@@ -134,9 +136,11 @@ export class ShardClient implements AsyncDisposable {
   async write(keys: Keys, payload: Uint8Array, options: ShardWriteOptions = {}): Promise<Answer> {
     warnOfUnknownOptions('ShardClient.write', options, SHARD_WRITE_OPTIONS);
     const { idempotent = false } = options;
+    // The caller may reuse its buffer while the call is routed.
+    const command = copyForCall(payload);
     const call = this.#begin(keys, options);
     const [response] = await this.#route(call, true, async (client, _, timeout) => {
-      const written = await client.write(payload, { timeout, idempotent, ...signalOf(call) });
+      const written = await client.write(command, { timeout, idempotent, ...signalOf(call) });
       throwNotHere(written.value);
       return written;
     });
@@ -146,9 +150,10 @@ export class ShardClient implements AsyncDisposable {
   /** Queries keys of one shard. @throws as `write` */
   async read(keys: Keys, query: Uint8Array, options: ShardReadOptions = {}): Promise<Answer> {
     warnOfUnknownOptions('ShardClient.read', options, SHARD_READ_OPTIONS);
+    const request = copyForCall(query);
     const call = this.#begin(keys, options);
     const [response] = await this.#route(call, true, (client, _, timeout) =>
-      client.read(query, { timeout, ...signalOf(call), ...levelOf(options) }),
+      client.read(request, { timeout, ...signalOf(call), ...levelOf(options) }),
     );
     return response;
   }
@@ -215,6 +220,8 @@ export class ShardClient implements AsyncDisposable {
   }
 
   #begin(keys: Keys, { timeout = this.#timeout(), signal }: ShardCallOptions): PendingCall {
+    const invalid = timeoutError(timeout);
+    if (invalid !== undefined) throw invalid;
     return { keys: rangesOf(keys), deadline: this.#clock.now() + timeout, signal };
   }
 
@@ -272,7 +279,7 @@ export class ShardClient implements AsyncDisposable {
     return map;
   }
 
-  /** Milliseconds that are left. @throws {DeadlineExceededError} */
+  /** Milliseconds until the call's deadline. @throws {DeadlineExceededError} */
   #timeLeft({ deadline }: PendingCall): number {
     const left = deadline - this.#clock.now();
     if (left <= 0) throw new DeadlineExceededError('not_applied', 'no group has served the keys in time');

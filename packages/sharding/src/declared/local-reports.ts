@@ -10,7 +10,7 @@ import {
 } from '@lolraft/app/internal';
 import type { AppBuild } from '../survey/reports.js';
 
-/** By group: those that have a state. A new group gets that from its first piece, which is no problem. */
+/** The replicas that have a state, by group. A new group has none until its first piece, which is no problem. */
 export type Shards = readonly (readonly [group: string, shard: ShardReplica])[];
 
 function emptyStatus({ name, version }: DeclaredApp): AppStatus {
@@ -24,7 +24,7 @@ export function statusOf(app: DeclaredApp, shards: Shards): AppStatus {
 
 /**
  * A host is ready only if its build fits all its groups. So a migration that fails in one of them halts the rollout.
- * @param settled the groups that count for that. A replica that arrives replays old states, which fit no build.
+ * @param settled the groups that count for readiness. A replica that arrives replays old states, which fit no build.
  */
 export function reportOf(app: DeclaredApp, shards: Shards, settled: readonly string[] | undefined): AppReport {
   const reports = shards.map(([group, { replica }]) => ({ group, ...replica.report() }));
@@ -45,7 +45,7 @@ export function buildOf(app: DeclaredApp): Omit<AppBuild, 'obstacles'> {
   return { id, version: app.version, endsCalls: keepsCalls !== true };
 }
 
-/** See `AppBuild.obstacles`. The backup of all shards takes snapshots, so an obstacle in any group must hold it. */
+/** See `AppBuild.obstacles`. The backup of all shards takes snapshots, so any group's obstacle must delay it. */
 export function obstaclesOf(shards: Shards): string[] {
   return [...new Set(shards.flatMap(([, { replica }]) => replica.switchObstacles()))];
 }

@@ -32,9 +32,9 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   readonly failedMigrations: () => string;
   readonly pauseWork: () => void;
   readonly callHold: (key: string | undefined, isClosing: boolean) => CallHold | undefined;
-  /** What the code would do with a result of `convertBackup`. It reads all of that. @throws {RaftError} */
+  /** What the code would do with a result of `convertBackup`. It reads the entire result. @throws {RaftError} */
   readonly planOfBackup: (converted: RestoreSource) => Promise<RestorePlan | undefined>;
-  /** Turns a backup into the snapshot of the first group. `warn` receives what that drops. */
+  /** Turns a backup into the snapshot of the first group. `warn` receives what the conversion drops. */
   readonly convertBackup: (backup: RestoreSource, warn: (text: string) => void) => RestoreSource;
   readonly compose: (options: ComposeOptions) => ShardComposition & {
     readonly saveShards: (
@@ -49,7 +49,7 @@ export interface NodeParts<A extends DeclaredApp> extends Pick<Background<A>, 'h
   readonly endpoints: () => readonly string[];
 }
 
-/** A dozen health checks read the report at each survey, and it visits every group of the host. */
+/** Caches a report for one turn. A dozen health checks read it at each survey, and it visits every local group. */
 function oncePerTurn(read: () => LocalReport): () => LocalReport {
   let report: LocalReport | undefined;
   return () => {

@@ -22,7 +22,7 @@ export interface ShardOptions {
   readonly dropIdempotencyKeys?: boolean | undefined;
 }
 
-/** The directory and the first shard are groups too. */
+/** The maximum number of keys in `splitAt`. The directory and the first shard are groups too. */
 const MAX_SPLITS = MAX_GROUPS - 2;
 
 const RULES: OptionRules<ShardOptions> = {
@@ -45,7 +45,7 @@ const RULES: OptionRules<ShardOptions> = {
   dropIdempotencyKeys: rule('true or false', (value) => typeof value === 'boolean'),
 };
 
-/** The directory would refuse wrong values only in the background. @throws {InvalidArgumentError} */
+/** Checks the options now: the directory would refuse them only in the background. @throws {InvalidArgumentError} */
 export function readShardOptions(options: ShardOptions, warn: Warn): ShardOptions {
   return readOptions('shards', options, RULES, { warn, only: true, prefix: 'shards.' });
 }

@@ -66,7 +66,7 @@ export class ShardedAppClient<A extends DeclaredApp> implements AsyncDisposable 
     change: (type, key, shardKey, options) => this.#changeTask(type, key, options, shardKey),
   });
 
-  /** Connects when it is first used. @throws {InvalidArgumentError} */
+  /** Creates a client, which connects when it is first used. @throws {InvalidArgumentError} */
   constructor(sharded: AppWithKeys<A>, { cluster, node, ...options }: ShardedAppClientOptions) {
     const { app, keys } = checkSharded(sharded);
     this.shards = new ShardClient(options);

@@ -167,7 +167,7 @@ function bootstrap(map: ShardMap, change: Extract<MapChange, { type: 'found' }>)
   return { ...all, directory, groups: { ...groups, [directory]: newGroup(all, ids) } };
 }
 
-/** Each split key adds a group, in addition to the first group and the directory. */
+/** Checks the initial split keys. Each adds a group, in addition to the first group and the directory. */
 function checkSplitKeys(cuts: readonly Key[]): void {
   if (cuts.length + 2 > MAX_GROUPS) refuse(`there can be ${MAX_GROUPS - 1} shards at the beginning`);
   cuts.forEach((key, i) => {
@@ -239,7 +239,7 @@ function checkHosts({ hosts }: ShardMap, hostIds: readonly string[], left: reado
 
 // ---- groups ----
 
-/** A bootstrap record binds all initial members. So the group gets none if the store of one host is not known. */
+/** Makes a group. A bootstrap record binds all initial members, so it gets none if one host's store is not known. */
 function newGroup({ hosts }: ShardMap, ids: readonly string[]): ShardGroup {
   const hasRecord = ids.every((id) => hosts[id]?.store !== undefined);
   const founders = ids.map((id) => ({
@@ -283,7 +283,7 @@ function withTombstone(map: ShardMap, { group: id, host }: Extract<MapChange, { 
   return { ...map, groups: { ...map.groups, [id]: { ...group, left: [...group.left, host] } } };
 }
 
-/** A late or duplicate step has no effect. */
+/** Records the progress of a change. A late or duplicate step has no effect. */
 function step(map: ShardMap, change: StepChange): ShardMap {
   if (change.type === 'step') return stepMove(map, change.move, change.phase);
   const group = groupOf(map, change.group);

@@ -35,10 +35,10 @@ export type ReconcilerChange =
   | { readonly type: 'identify'; readonly id: string }
   | {
       readonly type: 'configure';
-      /** Settings that are not named stay. */
+      /** The settings to change. Those that are not named stay. */
       readonly policy: Partial<ShardPolicy>;
       readonly replicas?: number | undefined;
-      /** Has no effect if the map has a policy. */
+      /** If set, the change has no effect on a map that has a policy. */
       readonly unlessSet?: boolean | undefined;
     }
   /** The committed configuration of a group, as it was read after the map of the expected epoch. */

@@ -20,7 +20,7 @@ const encode = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.str
 export interface Survey {
   readonly map: ShardMap;
   readonly reports: Reports;
-  /** By the host's earlier surveys. */
+  /** The transfers that have stalled, according to the host's earlier surveys. */
   readonly stalled?: Stalled | undefined;
   /** Why there is no map yet, if a conversion to shards waits. */
   readonly conversionProblem?: string | undefined;

@@ -5,22 +5,22 @@ import type { ShardPolicy } from './policy.js';
 
 /** A host that groups can be placed on. */
 export interface ShardHostRecord {
-  /** Where other hosts and clients reach it. */
+  /** Where other hosts and clients reach the host. */
   readonly address: string;
-  /** Its failure domain, such as a rack or availability zone. By default each host is its own. */
+  /** The host's failure domain, such as a rack or availability zone. By default each host is its own. */
   readonly zone?: string | undefined;
   /** The host is drained: it gets no new replicas, and its replicas move away. */
   readonly isLeaving?: boolean | undefined;
-  /** A recovery has set `isLeaving`. That ends when the host joins with another data directory. */
+  /** A recovery has set `isLeaving`. Both flags are cleared when the host joins with another data directory. */
   readonly isLost?: boolean | undefined;
-  /** The id of the data directory that it ran with last. Absent until the directory has cluster version 4. */
+  /** The id of the data directory that the host ran with last. Absent until the directory has cluster version 4. */
   readonly store?: string | undefined;
 }
 
 /** The last removal of a host. It stays after the name has returned, because it revokes older certificates. */
 export interface HostRemoval {
   readonly id: string;
-  /** In milliseconds since 1970. */
+  /** The time of the removal, in milliseconds since 1970. */
   readonly time: number;
   /** The data directory that the host had. */
   readonly store?: string | undefined;
@@ -31,17 +31,17 @@ export interface HostRemoval {
 /** A group, and the hosts that it lives on. */
 export interface ShardGroup {
   /**
-   * Its initial members, at the addresses that they had. All others join it. If they have stores, they are its
+   * The group's initial members, at the addresses that they had. All others join it. If they have stores, they are its
    * bootstrap record. They never change, not even if a host gets another store.
    */
   readonly founders: readonly MemberOption[];
-  /** Its members, as far as the directory knows. */
+  /** The group's members, as far as the directory knows. */
   readonly hosts: readonly string[];
   /** The target hosts of a placement in progress. Absent if there is none. */
   readonly wanted?: readonly string[] | undefined;
-  /** Hosts that it has left: the tombstones of their replicas. It can return to them only if the map has an id. */
+  /** Hosts that the group has left: the tombstones of their replicas. It can return only if the map has an id. */
   readonly left: readonly string[];
-  /** The number of its last replica on each host to which it has returned. On other hosts, the number is 0. */
+  /** The number of the group's last replica on each host to which it has returned. On other hosts, the number is 0. */
   readonly replicaNumbers?: Readonly<Record<string, number>> | undefined;
 }
 
@@ -72,7 +72,7 @@ export interface Move {
 /** @internal No group migrates beyond this version. */
 export interface LastVersion {
   readonly version: number;
-  /** If set, it never changes, and the groups may end their logs of calls. */
+  /** If set, the version never changes, and the groups may end their logs of calls. */
   readonly isFinal: boolean;
 }
 
@@ -86,15 +86,15 @@ export const LAST_VERSION_SINCE = 11;
  * can.
  */
 export interface ShardMap {
-  /** Increases with each change. 0 before the bootstrap. */
+  /** The map's version, which increases with each change. 0 before the bootstrap. */
   readonly epoch: number;
-  /** Random. A host follows only the map whose id it has stored. Absent until the directory has cluster version 5. */
+  /** A random id. A host follows only the map whose id it stores. Absent until the directory has cluster version 5. */
   readonly id?: string | undefined;
   /** The settings that override `DEFAULT_POLICY`. Without a policy, nothing is automatic. */
   readonly policy?: Partial<ShardPolicy> | undefined;
   /** The stores of the last hosts that were forgotten. A host with one of them does not join again. */
   readonly forgotten?: readonly string[] | undefined;
-  /** Oldest first. Absent until the directory has cluster version 7. */
+  /** The removals of hosts, oldest first. Absent until the directory has cluster version 7. */
   readonly removals?: readonly HostRemoval[] | undefined;
   /** Keys at which the service has split shards automatically. It merges shards only at these keys. */
   readonly automaticSplits?: readonly Key[] | undefined;
@@ -102,7 +102,7 @@ export interface ShardMap {
   readonly lostMembers?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The epoch at which the map was last recovered from a single data directory. */
   readonly forked?: number | undefined;
-  /** Grows with each recovery of the directory. Absent before the first one. See `HostGenerations`. */
+  /** A number that grows with each recovery of the directory. Absent before the first one. See `HostGenerations`. */
   readonly generation?: number | undefined;
   /** The last recovery of the directory itself. */
   readonly recovery?: RecoveryRecord | undefined;
@@ -117,7 +117,7 @@ export interface ShardMap {
   readonly first: string;
   /** The group of this map itself, if it is placed like the others. It has no keys. */
   readonly directory?: string | undefined;
-  /** In key order. The first shard begins at the empty key. */
+  /** The shards, in key order. The first shard begins at the empty key. */
   readonly shards: readonly Shard[];
   /** The initial split keys that are still pending. The hosts split at them, move by move. */
   readonly cuts?: readonly Key[] | undefined;
@@ -145,7 +145,7 @@ export const EMPTY_MAP: ShardMap = {
   replicas: 3,
 };
 
-/** A service on one host is not meant to have redundancy, unless a recovery has left it so. */
+/** How many replicas a group should have. A service on one host needs no redundancy, unless a recovery left it so. */
 export function replicasWanted(
   { replicas, lostMembers = {} }: Pick<ShardMap, 'replicas' | 'lostMembers'>,
   usableHosts: number,

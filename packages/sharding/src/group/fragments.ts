@@ -7,7 +7,7 @@ export interface Fragments {
   readonly id: string;
   /** Bytes of all chunks together. */
   readonly length: number;
-  /** In base64. */
+  /** The bytes of each fragment, in base64. */
   readonly chunks: readonly string[];
 }
 

@@ -76,7 +76,7 @@ export type Order =
 
 /** How a group was recovered after it lost its majority. The group stores it, so that a repeated run can report it. */
 export interface RecoveryRecord {
-  /** The same for all groups of a recovery, also if that takes several runs. A later recovery has a higher one. */
+  /** The id that all groups of a recovery share, also if it takes several runs. A later recovery has a higher id. */
   readonly id: number;
   /** The host of the replica from which the group was recovered, and the last entry that was kept. */
   readonly host: string;
@@ -144,7 +144,7 @@ const QUERIES: ReadonlySet<unknown> = new Set<ShardQuery['type']>(['standing', '
 export const encodeOrder = encodeFrame as (order: Order, bytes?: Uint8Array) => Uint8Array;
 export const encodeShardQuery = encodeFrame as (query: ShardQuery) => Uint8Array;
 
-/** Undefined for a command of the app. @throws {ProtocolError} */
+/** Decodes an order; undefined for a command of the app. @throws {ProtocolError} */
 export function decodeOrder(payload: Uint8Array): { readonly order: Order; readonly bytes: Uint8Array } | undefined {
   const frame = decodeFrame(payload);
   if (frame === undefined) return undefined;
@@ -157,7 +157,7 @@ export function decodeOrder(payload: Uint8Array): { readonly order: Order; reado
   return { order, bytes: frame.bytes };
 }
 
-/** Undefined for a query of the app. @throws {ProtocolError} */
+/** Decodes a query of the sharding layer; undefined for a query of the app. @throws {ProtocolError} */
 export function decodeShardQuery(payload: Uint8Array): ShardQuery | undefined {
   const frame = decodeFrame(payload);
   if (frame === undefined) return undefined;

@@ -33,7 +33,7 @@ function withOwnership(ownership: StoredOwnership, app: SnapshotSource): Snapsho
   };
 }
 
-/** A snapshot drops fields that are undefined, so a restored replica may have its fields in another order. */
+/** Sorts fields for JSON. A snapshot drops undefined fields, so a restored replica may have them in another order. */
 function sortedKeys(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -11,7 +11,7 @@ export interface StoredShard {
   readonly holdings: StoredOwnership;
   /** Where the shards of a restored backup began. The first group keeps them until its first move. */
   readonly boundaries?: readonly Key[] | undefined;
-  /** What a restored backup has of its map. It is kept as long. */
+  /** What a restored backup has of its map. It is kept as long as `boundaries`. */
   readonly inherited?: Inherited | undefined;
 }
 

@@ -28,12 +28,12 @@ export interface ImportContext {
 /** The content of some keys. */
 export interface ExportedKeys {
   /**
-   * In a format of the app's choice. It must fit in one message of the transport (`maxMessageBytes`). Above
+   * The content, in a format of the app's choice. It must fit in one transport message (`maxMessageBytes`). Above
    * `maxEntryBytes` it moves in fragments, which raises the target group to cluster version 5. Unless the directory has
    * that version, the move then waits until all members of that group are connected.
    */
   readonly bytes: Uint8Array;
-  /** The first key that is not in it. Absent: the range is complete. */
+  /** The first key that is not in `bytes`. Absent: the range is complete. */
   readonly next?: Key | undefined;
 }
 
@@ -99,8 +99,8 @@ export interface ShardableApp extends RaftApp, KeyTransfer {
 
 export interface TypedShardableApp<C, R, Q = C, A = R> extends TypedApp<C, R, Q, A>, KeyTransfer {
   /**
-   * A thrown error reaches the writer as an `AppError`, and the shard continues. Changes before the throw stay, so
-   * `APPLY_FAILED` has the outcome `unknown`.
+   * Applies a command. A thrown error reaches the writer as an `AppError`, and the shard continues. Changes before the
+   * throw stay, so `APPLY_FAILED` has the outcome `unknown`.
    */
   apply(command: C, context: CommandContext): R;
   keysOfCommand(command: C): Keys;

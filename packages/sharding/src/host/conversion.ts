@@ -182,7 +182,10 @@ async function isVoterReady(clients: Clients, voter: MemberOption, { index }: Me
   }
 }
 
-/** The options may name hosts of a directory that is elsewhere, or initial members that were removed long ago. */
+/**
+ * Whether no host at this address reports a directory. The options may name hosts of a directory that is elsewhere, or
+ * initial members that were removed long ago.
+ */
 async function isOutsideShardedService(clients: Clients, address: string): Promise<boolean> {
   try {
     return !(await hasDirectory(clients, address));

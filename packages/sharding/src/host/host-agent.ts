@@ -64,7 +64,10 @@ export class HostAgent {
   #removal: string | undefined;
   #otherCluster: string | undefined;
   #notAdded: string | undefined;
-  /** Stays set until the host restarts. Otherwise this process could take over while the original restarts. */
+  /**
+   * Why this host is refused as a duplicate. It stays set until the host restarts. Otherwise this process could take
+   * over while the original restarts.
+   */
   #duplicate: string | undefined;
   #running: Promise<void> | undefined;
   #confirmedAt = Number.NEGATIVE_INFINITY;
@@ -129,7 +132,7 @@ export class HostAgent {
     await this.#refuseDuplicate({ ...stored, hosts, groups, directory: bootstrap.directory }).finally(serve);
   }
 
-  /** With TLS, a removed host cannot read the map that would tell it of its removal. */
+  /** Records a revoked certificate as a removal. With TLS, a removed host cannot read its removal in the map. */
   #noteRevocation(error: unknown): void {
     const { host, warn } = this.#options;
     if (!(error instanceof RaftError) || !isRevocation(error, host.id)) return;
@@ -137,7 +140,10 @@ export class HostAgent {
     warn('revoked', error.message);
   }
 
-  /** A recovery may be interrupted just after it has forced the directory on this host, before any host knows that. */
+  /**
+   * Reads the generation from the directory that this host leads. A recovery may be interrupted just after it has
+   * forced the directory on this host, before any host knows the new generation.
+   */
   async #resumeGeneration(): Promise<void> {
     const { note } = this.#options;
     const own = this.#ownDirectory;
@@ -202,7 +208,7 @@ export class HostAgent {
     );
   }
 
-  /** An endpoint has another cluster id. For a host that has never read a map, that is the service that it seeks. */
+  /** Handles an endpoint with another cluster id. A host that has never read a map takes it for its own service. */
   foundOtherCluster(cluster: string): void {
     const { host, note, warn } = this.#options;
     if (note.hasSeenMap) return;
@@ -301,7 +307,7 @@ export class HostAgent {
     return undefined;
   }
 
-  /** A certificate alone makes no member, so a new host without a token waits for an administrator. */
+  /** Registers this host. A certificate alone makes no member, so a new host without a token waits for an admin. */
   async #join(map: ShardMap): Promise<void> {
     const { host, warn } = this.#options;
     try {
@@ -325,7 +331,8 @@ export class HostAgent {
         await directory.change({ type: 'withStores', change, stores: { [host.id]: host.storeId } });
         return;
       } catch (error) {
-        // A leader of 0.4.0 may be below the floor. It takes the host without its store, which a later attempt adds.
+        // A leader of 0.4.0 may be below the cluster version floor. It takes the host without its store, which a
+        // later attempt adds.
         if (!(error instanceof RaftError) || error.code !== 'CLUSTER_VERSION') throw error;
       }
     if (known?.address !== host.address || known.zone !== zone) await directory.change(change);
@@ -350,7 +357,7 @@ function removalOf(map: ShardMap, { id, address, storeId }: HostAgentOptions['ho
   return add === '' ? undefined : `a host with the name ${id} was removed from the service: this one joins${add}`;
 }
 
-/** The host has to see another map, to report the conflict with its own. */
+/** Returns the map of an `OtherMapError`. The host has to see that map, to report the conflict with its own. */
 function otherMap(error: unknown): ShardMap {
   if (error instanceof OtherMapError) return error.map;
   throw error;

@@ -34,7 +34,7 @@ interface RunningHost {
 }
 
 export interface HostReportsOptions {
-  /** Undefined while the host starts. */
+  /** The parts of the running host. Undefined while the host starts. */
   readonly running: () => RunningHost | undefined;
   /** @throws {UnavailableError} while the host starts. */
   readonly begun: () => RunningHost;
@@ -83,7 +83,7 @@ export class HostReports implements MapServiceDeps {
     return this.#transfers.observe(new ServiceView(map, reports));
   }
 
-  /** Without a majority, the map keeps the former address of this host. That must not show the host as down. */
+  /** Fetches all reports. Without a majority, the map keeps this host's former address, but the host is not down. */
   async #reportsOf(map: ShardMap): Promise<Survey['reports']> {
     const { host, groups } = this.#options.begun();
     const reports = await survey(map, groups);
@@ -92,7 +92,7 @@ export class HostReports implements MapServiceDeps {
     return isMissed ? { ...reports, [host.id]: await this.report() } : reports;
   }
 
-  /** Also works while the directory is unavailable, when it is needed most. */
+  /** Surveys all hosts, also while the directory is unavailable, when a survey is needed most. */
   async #surveyHosts(): Promise<Survey> {
     const { directory, clock, note, conversion } = this.#options.begun();
     const wait = new AbortController();
@@ -118,7 +118,7 @@ export class HostReports implements MapServiceDeps {
     return note.hasSeenMap && clock.now() - agent.confirmedAt >= MAP_WAIT;
   }
 
-  /** A survey waits for dead hosts, so it runs in the background. The caller's next request gets its result. */
+  /** The map for routing. A survey waits for dead hosts, so it runs in the background, for the next request. */
   async routes(): Promise<ShardMap> {
     if (this.#options.running() === undefined) return EMPTY_MAP;
     const { directory, note } = this.#options.begun();
@@ -133,7 +133,7 @@ export class HostReports implements MapServiceDeps {
     return { ...inferMap(known, new ServiceView(note.completeMap(known), {})), epoch: 1 };
   }
 
-  /** A host that has restarted while the directory is down has the map of its own replica, or that of another host. */
+  /** The newest known map. After a restart while the directory is down, it is from the local replica or a peer. */
   async known(): Promise<ShardMap> {
     const { host, directory } = this.#options.running() ?? {};
     if (directory === undefined) return EMPTY_MAP;

@@ -27,7 +27,7 @@ export interface InitialGroupsOptions {
 /**
  * Creates the two groups that exist before the map: the first group, and the directory. Only the options of a host
  * bootstrap them. The map never does, because it does not know whether the first group began from a backup.
- * If the first group has run without a directory, `Conversion` bootstraps that.
+ * If the first group has run without a directory, `Conversion` bootstraps the directory.
  */
 export class InitialGroups {
   readonly #options: InitialGroupsOptions;
@@ -71,7 +71,7 @@ export class InitialGroups {
     return group.hasBootstrapRecord || !group.isBlank;
   }
 
-  /** The directory may need the vote of this host before any map can tell the host to create a replica. */
+  /** Creates either replica when a peer requests it: the directory may need this host's vote before it has any map. */
   #joinOnRequest(): () => void {
     const { host, first, onTrouble } = this.#options;
     return host.events.on('groupMissing', ({ group, state, isBootstrapping }) => {

@@ -24,7 +24,7 @@ import type { MoveStatus } from '../group/orders.js';
 import { KeySet } from '../keys/key-set.js';
 import { createReplica } from './initial-groups.js';
 
-/** Groups that are changed at a time. One that waits for its leader must not hold up all others. */
+/** How many groups are changed at a time. One that waits for its leader must not hold up all others. */
 const MAX_CONCURRENT = 16;
 
 export interface LocalReplicasOptions {
@@ -101,7 +101,7 @@ export class LocalReplicas {
     await Promise.all(this.#running.values());
   }
 
-  /** Requires evidence in the map: an unknown group may be newer than the map, or not belong to the service. */
+  /** Whether the map marks a replica as removed. An unknown group may be newer than the map, or outside the service. */
   #hasTombstone({ id, replica = 0 }: Pick<HostedGroup, 'id' | 'replica'>, map: ShardMap): boolean {
     const { host } = this.#options;
     const group = groupOf(map, id);
@@ -148,7 +148,7 @@ export class LocalReplicas {
     return [first, directory].filter(hasLeft);
   }
 
-  /** A store remembers the replicas that were removed from it, and never creates them again. */
+  /** Creates and removes a replica, because a store remembers removed replicas, and never creates them again. */
   async #exclude(id: string): Promise<void> {
     const { host, groupOptions } = this.#options;
     await createReplica(host, id, groupOptions(id), undefined);

@@ -107,7 +107,7 @@ export class ShardHost implements AsyncDisposable {
   }
 }
 
-/** A host keeps running if one of its groups stops or diverges, so only the log shows that. */
+/** Logs the failures of groups. A host keeps running if a group stops or diverges, so only the log shows it. */
 function logGroupFailures(host: RaftHost, log: ShardRuntimeOptions['log'] = (line) => console.warn(line)): void {
   const { events } = host;
   events.on('diverged', ({ message }) => log(`lol sharding: ${withAdvice(message)}`));

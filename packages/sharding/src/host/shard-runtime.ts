@@ -203,7 +203,7 @@ export class ShardRuntime implements AsyncDisposable {
     return `${text}: ${isFull ? 'a host with a full quota takes no further one, so raise the quotas' : 'wait'}`;
   }
 
-  /** @internal A scheduled backup waits for this, or it would report the missing shards as a failure. Never rejects. */
+  /** @internal Waits until all shards are restored, and never rejects. Missing shards would fail a scheduled backup. */
   async untilRestored(signal: AbortSignal): Promise<void> {
     const { clock = systemClock(), times } = this.#options;
     while (this.restoreProblem !== undefined && !signal.aborted)
@@ -219,7 +219,7 @@ export class ShardRuntime implements AsyncDisposable {
     return this.#apps.get(this.#options.first ?? 'main')?.holdings.standing().staged !== undefined;
   }
 
-  /** A host takes snapshots after this runtime has closed, so no signal ends the read. */
+  /** Reads a group's stored snapshot. No signal ends the read: a host takes snapshots after this runtime has closed. */
   async *#readSnapshot(group: string): AsyncGenerator<Uint8Array, void> {
     for await (const { bytes } of this.#started.host.group(group).readSnapshot(new AbortController().signal))
       yield bytes;

@@ -49,7 +49,7 @@ export class SurveyMonitor implements ShardMonitor {
     };
   }
 
-  /** Idempotent. It has no effect after `close`. */
+  /** Starts the surveys. A repeated call, or one after `close`, has no effect. */
   start(): void {
     this.#running ??= this.#run();
   }
@@ -74,7 +74,7 @@ export class SurveyMonitor implements ShardMonitor {
     return this.#end.signal.aborted;
   }
 
-  /** Waits for the survey that is under way. */
+  /** Stops the surveys, and waits for the one that is under way. */
   async close(): Promise<void> {
     this.#end.abort();
     await this.#running;

@@ -139,7 +139,7 @@ function shardRows({ map, groups, unserved }: ServiceHealth, keys: KeyFormat): S
   return WORST_FIRST.flatMap((wanted) => rows.filter(({ state }) => state === wanted));
 }
 
-/** Omits all keys. An app may refuse a move because its keys are protected, as kvs does for those of etcd's users. */
+/** The rows of moves, without keys. An app may refuse to move protected keys, as kvs does for those of etcd's users. */
 function moveRows({ map, moves }: ServiceHealth): MoveRow[] {
   const ofKeys = moves.map(({ id, source, target, phase, round, targetBytes }) => {
     const progress =

@@ -62,7 +62,7 @@ function removing(members: readonly MemberStatus[]): GroupStep {
   return { type: 'members', changes: members.map(({ id }) => ({ type: 'remove', id })) };
 }
 
-/** A host that is back with an empty directory gets its replica again. So does one whose renewal was interrupted. */
+/** The changes that give a replica back to a host with an empty directory, or to one whose renewal was interrupted. */
 function repairsOf(
   view: ServiceView,
   id: string,

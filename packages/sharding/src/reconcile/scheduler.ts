@@ -44,7 +44,7 @@ export class Scheduler {
   /** Whether the plan is being carried out. Its own steps change the map, and must not make it wait again. */
   #isBalancing = false;
 
-  /** Call it once for each survey. @param now Monotonic milliseconds. */
+  /** Decides the next changes. Call it once for each survey. @param now Monotonic milliseconds. */
   schedule(view: ServiceView, now: number): Schedule {
     const { map } = view;
     const policy = policyOf(map);
@@ -102,7 +102,8 @@ export class Scheduler {
   }
 
   /**
-   * Dead replicas are replaced at once. Other changes wait until the hosts and the map have been stable for a while.
+   * The placements that are due. Dead replicas are replaced at once. Other changes wait until the hosts and the map
+   * have been stable for a while.
    */
   #plan(view: ServiceView, conditions: Conditions, { balanceAfter, maxChanges }: ShardPolicy): PlannedChange[] {
     const { map } = view;
@@ -178,7 +179,7 @@ function isHealthy({ unavailable, failed }: Conditions, group: string): boolean 
   return !unavailable.has(group) && failed.get(group)?.length === 0;
 }
 
-/** A change that waits for a group without a majority does no work, and must not hold up the other groups. */
+/** Counts the changes that do work. One that waits for a group without a majority must not hold up other groups. */
 function activeChanges(
   { groups, moves }: ShardMap,
   { unavailable }: Conditions,

@@ -26,7 +26,7 @@ export async function amendMap(
     const change: Amendment = { type: 'amend', expected: map.epoch, epoch, fields, edits: edits.slice(0, size) };
     try {
       const { value } = await client.write(directoryCodec.command.encode(change));
-      // A node of 0.4.0 marks no refusal. Decoding throws it.
+      // A node of 0.4.0 does not mark a refusal, so the response is decoded, which throws the refusal.
       directoryCodec.response.decode(value);
     } catch (error) {
       if (!isTooLarge(error) || size <= Math.max(least, 1)) throw error;

@@ -14,7 +14,7 @@ import { SURVEY_TIMEOUT_MS, waitFor } from '@lolraft/raft-core/client/internal';
 const ROTATION_INTERVALS = 20;
 /** Intervals without a response of the directory, after which its hosts may have lost their disks. */
 const UNCONFIRMED_INTERVALS = 3;
-/** How many hosts are polled in that case. The note lists the directory's hosts first, then the oldest ones. */
+/** How many hosts are polled while the map is unconfirmed. The note lists the directory's first, then the oldest. */
 const FIRST_HOSTS = 8;
 /** Milliseconds between two dials. An empty host listens for about a second before it bootstraps. */
 const BACKOFF = { max: 250 };

@@ -15,12 +15,12 @@ export interface ForkedHost {
 }
 
 /**
- * The last command of each group of such a cluster.
+ * The last command of each group of a cluster that is made of one data directory.
  *
  * - The map gets a new id and loses all other hosts. Otherwise hosts and clients would take the two clusters for one,
  *   and the old one may still run.
  * - Each shard is halted until `settleFork`, because the logs may end at different points of a move.
- * @param id Random.
+ * @param id The random id of the new map.
  */
 export function forkCommands(map: ShardMap, host: ForkedHost, id: string): Map<string, Uint8Array> {
   const halt = encodeOrder({ type: 'halt', move: Number.MAX_SAFE_INTEGER, drop: [], isForced: true });

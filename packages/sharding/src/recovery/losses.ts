@@ -31,7 +31,7 @@ export interface GroupLoss {
   readonly hasMajority: boolean;
   /** The replica with the newest log. Undefined if none has survived. */
   readonly newest: Survivor<HostState> | undefined;
-  /** All member ids that it is known to have, or to have had. */
+  /** All member ids that the group is known to have, or to have had. */
   readonly members: readonly NodeId[];
 }
 
@@ -88,7 +88,7 @@ function possibleHosts({ id, hasMajority, newest }: GroupLoss, map: ShardMap, ho
   return [...members, ...(record === undefined ? [] : hostsOf(record))];
 }
 
-/** A host that has restarted has no map, but its note may be newer than the maps of all others. */
+/** The hosts in the newest note, if it is newer than `map`. A host that has restarted has a note, but no map. */
 function laterHosts(hosts: readonly HostState[], map: ShardMap): readonly string[] {
   const [newest] = hosts.map(({ knownHosts }) => knownHosts).sort((a, b) => b.epoch - a.epoch);
   return newest !== undefined && newest.epoch > map.epoch ? newest.ids : [];

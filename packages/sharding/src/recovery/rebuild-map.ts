@@ -39,7 +39,10 @@ export function withRealMembers(losses: Losses, isStale: (group: string) => bool
   return { ...map, hosts, groups, first, replicas, directory: DIRECTORY };
 }
 
-/** Any other host may have had a replica. So each gets a tombstone, and the group returns there with a new number. */
+/**
+ * The record of a group with these members. Any other host may have had a replica, so each gets a tombstone, and the
+ * group returns there with a new number.
+ */
 export function recordOf(
   { map, hosts: states }: Losses,
   { id, newest, members: known }: GroupLoss,

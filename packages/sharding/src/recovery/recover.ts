@@ -50,7 +50,7 @@ export interface RecoveryOptions {
   readonly group?: string | undefined;
   /** Keys of which no replica has survived are served again, without their data. */
   readonly allowEmpty?: boolean | undefined;
-  /** Go on although the newest backup in the hosts' archive has writes that the survivors lack. */
+  /** Go on although the hosts' archive cannot be read, or its newest backup has writes that the survivors lack. */
   readonly dropArchived?: boolean | undefined;
   /** Called if archived writes are dropped, or the archive cannot be compared. */
   readonly onWarning?: ((message: string) => void) | undefined;
@@ -92,7 +92,7 @@ export async function recover(
   } catch (error) {
     // Callers of `ShardAdmin` know one code for all refusals.
     if (error instanceof AppError && error.appCode === RECOVERY_REFUSED) refuse(error.message);
-    // Only a leader of 0.3.0 or 0.4.0 can be below the floor.
+    // Only a leader of 0.3.0 or 0.4.0 can be below the cluster version floor.
     if (error instanceof RaftError && error.code === 'CLUSTER_VERSION')
       refuse(`${error.message}. Upgrade the surviving hosts, and repeat the recovery`);
     throw error;
@@ -130,7 +130,7 @@ class Recovery {
   readonly #options: RunOptions;
   /** See `RecoveryRecord.id`. Undefined until this run forces a group, or finds one that an earlier run has forced. */
   #id: number | undefined;
-  /** Read once, because each attempt would wait for an archive that hangs. */
+  /** The archived writes. They are read once, because each attempt would wait for an archive that hangs. */
   #archived: Promise<ArchiveReading> | undefined;
 
   constructor(deps: Deps, options: RunOptions) {
@@ -176,8 +176,8 @@ class Recovery {
   }
 
   /**
-   * If the directory has a majority, the map is its present one, and the hosts were inspected while it did not change.
-   * Otherwise a group that was created or moved meanwhile would seem to have no survivor.
+   * Inspects the hosts. If the directory has a majority, the map is its present one, and did not change during the
+   * inspection. Otherwise a group that was created or moved meanwhile would seem to have no survivor.
    */
   async #assess(): Promise<Losses> {
     const { client, groups, endpoints, timeout, clock } = this.#deps;
@@ -226,7 +226,10 @@ class Recovery {
     );
   }
 
-  /** No range can be assigned without the claims of all survivors, and only a group with a majority reports them. */
+  /**
+   * Refuses to recover one group while other shards with a survivor lack a majority. No range can be assigned without
+   * the claims of all survivors, and only a group with a majority reports them.
+   */
   #checkGroup(losses: Losses): void {
     const { group } = this.#options;
     const others = unreadShards(losses).filter((id) => id !== group);
@@ -424,7 +427,7 @@ function directoryOf({ groups }: Losses): GroupLoss {
   return groups.find(({ id }) => id === DIRECTORY) as GroupLoss;
 }
 
-/** The cluster version of the directory. Without a survivor of that, the lowest of any shard. */
+/** The cluster version of the directory or, if the directory has no survivor, the lowest of any shard. */
 function serviceVersion(losses: Losses): number | undefined {
   const directory = directoryOf(losses);
   const groups = directory.newest === undefined ? losses.groups : [directory];
@@ -448,7 +451,7 @@ function isLostTarget({ map, lost }: Losses, id: string): boolean {
   );
 }
 
-/** Numbers of moves, of groups and of replicas are epochs too. */
+/** The highest epoch that any host knows. Numbers of moves, of groups and of replicas are epochs too. */
 function highestEpoch({ hosts }: Losses): number {
   const numbersOf = ({ maps, knownHosts, replicas }: HostState): number[] => [
     knownHosts.epoch,

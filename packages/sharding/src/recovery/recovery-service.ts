@@ -37,19 +37,19 @@ export interface HostState extends InspectedHost {
   /** The last map that the host has seen, and the map in its replica of the directory. */
   readonly maps: readonly ShardMap[];
   readonly replicas: readonly ReplicaState[];
-  /** The groups of which it stores a replica that does not run. */
+  /** The groups of which the host stores a replica that does not run. */
   readonly stopped: readonly string[];
 }
 
 export interface ReplicaState extends InspectedReplica {
-  /** The last move that it has applied. */
+  /** The last move that the replica has applied. */
   readonly lastMove: number;
 }
 
 interface EmptyReplica {
-  /** Its minimum number. */
+  /** The minimum number of the replica. */
   readonly replica: number;
-  /** That of the service, which the host's own groups may not show. */
+  /** The cluster version of the service, which the host's own groups may not show. */
   readonly clusterVersion?: number | undefined;
 }
 
@@ -147,7 +147,7 @@ async function force(deps: RecoveryDeps, { group, from, term, removed, command }
   await host.recoverGroup(group, recovery);
 }
 
-/** The replica gets a member id that the lost group has never had. */
+/** Creates an empty replica, with a member id that the lost group has never had. */
 async function createEmpty(
   { running, groupOptions }: RecoveryDeps,
   group: string,
@@ -163,7 +163,7 @@ async function createEmpty(
       );
     await host.removeGroup(group);
   }
-  // The store does not say which number it has had last, and that may be far ahead.
+  // The store does not say which replica number it has had last, and that number may be far ahead.
   for (let replica = minReplica, step = 1; ; replica += step, step *= 2)
     try {
       await host.createGroup(group, { ...groupOptions(group), initial: 'existing', replica, clusterVersion });

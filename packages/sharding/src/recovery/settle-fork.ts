@@ -51,7 +51,7 @@ function otherHosts(
   return [...new Set(members.map((member) => hostOfReplica(member.id) as string))].filter((each) => each !== id);
 }
 
-/** The compiler does not know that an `await` can change `aborted`. */
+/** Reads `aborted` in a function, because the compiler does not know that an `await` can change it. */
 function isAborted(signal: AbortSignal): boolean {
   return signal.aborted;
 }

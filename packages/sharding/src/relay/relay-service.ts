@@ -33,7 +33,7 @@ export interface RelayCaller {
 export interface RelayOptions {
   /** Requests go only to the hosts of this map. */
   readonly map: () => Promise<ShardMap>;
-  /** How this host calls others. @throws {UnavailableError} while it starts. */
+  /** How this host calls others. @throws {UnavailableError} while the host starts. */
   readonly caller: () => RelayCaller;
   /** The role that a request needs at any host of the service. */
   readonly roleOf: (relayed: RelayedRequest) => AccessRole;
@@ -78,7 +78,7 @@ export function relayService(options: RelayOptions): MountedService {
   };
 }
 
-/** A nested request would hide the role that it needs. @throws {InvalidArgumentError} */
+/** Decodes a request, and refuses a nested one, which would hide its needed role. @throws {InvalidArgumentError} */
 function decode(bytes: Uint8Array): RelayedRequest {
   const relayed = decodeRequest(bytes);
   if ('service' in relayed.request && relayed.request.service === RELAY_SERVICE)
@@ -86,7 +86,7 @@ function decode(bytes: Uint8Array): RelayedRequest {
   return relayed;
 }
 
-/** The signal of a call also fires if this host closes. The client has not given up then, and may retry. */
+/** Turns an abort into `UNAVAILABLE`. A call's signal also fires if this host closes, and the client may then retry. */
 function forClient(error: unknown): unknown {
   return error instanceof AbortedError ? new UnavailableError('the relay closes', error.outcome, error) : error;
 }

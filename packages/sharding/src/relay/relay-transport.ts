@@ -12,13 +12,13 @@ export interface RelayTransportOptions {
   readonly transport: ClientTransport;
   readonly credential?: string | undefined;
   readonly clock?: Clock | undefined;
-  /** Milliseconds. A firewall may drop a dial without a response, so a relay is tried after half of this time. */
+  /** Milliseconds for a dial. A firewall may drop one without a response, so a relay is tried after half this time. */
   readonly connectTimeout?: number | undefined;
 }
 
 /** @internal Connects through a host that it has reached before, if it cannot dial an address itself. */
 export class RelayTransport implements ClientTransport {
-  /** While false, it only dials directly, and notes which addresses it has reached. */
+  /** While false, the transport only dials directly, and notes which addresses it has reached. */
   isEnabled = true;
   readonly #transport: ClientTransport;
   readonly #credential: string | undefined;
@@ -79,7 +79,7 @@ export class RelayTransport implements ClientTransport {
   }
 
   async #dial(address: string, options: ClientDialOptions): Promise<ClientConnection> {
-    // The caller's next dial then tries a relay too.
+    // After a slow dial, the caller's next dial tries a relay too.
     const slow = this.#clock.setTimer(this.#connectTimeout / 2, () => this.#reachable.delete(address));
     try {
       const connection = await this.#transport.connect(address, options);

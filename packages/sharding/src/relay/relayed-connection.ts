@@ -104,7 +104,7 @@ export class RelayedConnection implements ClientConnection {
   }
 }
 
-/** Closes `relay` on failure. */
+/** Has the relay connect to the address. Closes `relay` on failure. */
 async function openUpstream(
   relay: ClientConnection,
   address: string,
@@ -134,7 +134,7 @@ function bytesOf(item: StreamItem): Uint8Array {
   return item.bytes;
 }
 
-/** Avoids a generator, whose `return` would wait for the next message. */
+/** Puts `first` before the messages. It is no generator, because a generator's `return` waits for the next message. */
 function prepend(first: Uint8Array, messages: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
   return {
     [Symbol.asyncIterator]() {

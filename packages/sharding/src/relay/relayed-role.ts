@@ -7,9 +7,9 @@ import type { RelayedRequest } from './messages.js';
 
 /**
  * The role that a request needs at another host. All hosts have the same services, and all shards the same app.
- * @param apps Of the shards on this host. Without one, only the other host knows the role of a command. It cannot check
- * a client that has no token, so such a client needs `admin`.
- * @param factory Of the app. It knows the role of a query without a shard.
+ * @param apps The apps of this host's shards. Without one, only the other host knows the role of a command. It cannot
+ * check a client that has no token, so such a client needs `admin`.
+ * @param factory The app's factory. It knows the role of a query without a shard.
  * @throws {RaftError} for bytes that the app does not take for a command.
  */
 export function relayedRole(

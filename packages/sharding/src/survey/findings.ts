@@ -28,7 +28,7 @@ import { MAX_MOVE_STALL, type Stalled } from './stalled-transfers.js';
 import { reportedProblems } from './replica-problems.js';
 
 /**
- * @param stalled From the earlier surveys of a host.
+ * @param stalled The stalled transfers, from the earlier surveys of a host.
  * @param fixes For tests: see `versionProblems`.
  */
 export function findingsOf(
@@ -96,8 +96,8 @@ function replicaProblems(view: ServiceView, host: string): Problem[] {
 }
 
 /**
- * Reports have no commit index. But an available group soon commits all entries of its leader. A replica that loads a
- * snapshot has a longer limit, in `StalledTransfers`.
+ * The replicas that are behind their leader's last index. Reports have no commit index, but an available group soon
+ * commits all entries of its leader. A replica that loads a snapshot has a longer limit, in `StalledTransfers`.
  */
 function backlogsOf(view: ServiceView, { groups }: ServiceHealth): Backlog[] {
   return groups.flatMap(({ id: group, state, live }) => {
@@ -124,7 +124,7 @@ export function unconvertedProblem(map: ShardMap, first: MembershipStatus | unde
   );
 }
 
-/** For drained hosts that run, and have replicas for which the planner finds no other host. */
+/** Warnings for drained hosts that run, and have replicas for which the planner finds no other host. */
 function drainProblems(view: ServiceView, health: ServiceHealth): Problem[] {
   const { map } = view;
   const drained = health.hosts.filter(({ id, problem }) => problem === undefined && map.hosts[id]?.isLeaving === true);

@@ -13,43 +13,44 @@ export interface HostHealth {
   readonly id: string;
   /** A readable reason why the host is down. Undefined if it is up. */
   readonly problem?: string | undefined;
-  /** The error of the request for its report. */
+  /** The error of the request for the host's report. */
   readonly error?: Failure;
-  /** @internal The cluster versions that its build supports. Undefined if it does not respond. */
+  /** @internal The cluster versions that the host's build supports. Undefined if the host does not respond. */
   readonly versions?: VersionRange | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
-  /** From the host option `problems`. */
+  /** The failed checks of the host option `problems`. */
   readonly failedChecks?: readonly FailedCheck[] | undefined;
-  /** How many working voters it has, and how many of them lead. */
+  /** How many working voters the host has, and how many of them lead. */
   readonly replicas: number;
   readonly leaders: number;
-  /** The groups in which it has a learner that the map does not have as a member. */
+  /** The groups in which the host has a learner that the map does not have as a member. */
   readonly learnerOf: readonly string[];
-  /** Whether it has missed a recovery of the directory. It may have writes that the service lacks. */
+  /** Whether the host has missed a recovery of the directory. It may have writes that the service lacks. */
   readonly isExcluded: boolean;
-  /** The groups in which its replica differs from others, and how the first one does. */
+  /** The groups in which the host's replica differs from others, and how the first one does. */
   readonly divergence?: { readonly groups: readonly string[]; readonly message: string } | undefined;
 }
 
 export interface GroupHealth {
   readonly id: string;
   /**
-   * `under-replicated`: it serves, with fewer working voters than it has or should have, or its members are changing.
+   * An `under-replicated` group serves, but has fewer working voters than it has or should have, or is changing its
+   * members.
    */
   readonly state: 'healthy' | 'under-replicated' | 'unavailable';
-  /** The host of its leader. */
+  /** The host of the group's leader. */
   readonly leader?: string | undefined;
   /** Hosts with a working voter. */
   readonly live: readonly string[];
   /** The group's other hosts, each with a readable reason. */
   readonly missing: readonly { readonly host: string; readonly problem: string }[];
-  /** How many working voters it should have. */
+  /** How many working voters the group should have. */
   readonly wanted: number;
   readonly bytes: number;
   /** True if no replica has reported a size. `bytes` is then 0. */
   readonly isUnmeasured?: boolean;
-  /** Whether it waits for the end of a recovery. */
+  /** Whether the group waits for the end of a recovery. */
   readonly isHalted: boolean;
 }
 
@@ -151,7 +152,10 @@ function groupHealth(view: ServiceView, id: string, replicas: number): GroupHeal
   };
 }
 
-/** A group's log decides which keys it serves. The map and the reports differ in age, so keys may have moved. */
+/**
+ * The parts of a shard that its group does not serve, as the group's log decides. The map and the reports differ in
+ * age, so keys may have moved.
+ */
 function unservedParts(view: ServiceView, shard: ShardRange): ShardRange[] {
   if (!view.isAvailable(shard.group)) return [shard];
   const standing = view.leader(shard.group)?.standing;

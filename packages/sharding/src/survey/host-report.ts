@@ -7,13 +7,13 @@ import { type HostQuota, type HostReport, type ReplicaReport, replicaReport, typ
 import type { ShardSizes } from './shard-sizes.js';
 import { collectProblems } from './replica-problems.js';
 
-/** Replicas that are reported in one turn of the event loop. */
+/** How many replicas are reported in one turn of the event loop. */
 const SLICE = 256;
 
 export interface ReportSources {
   readonly host: RaftHost;
   readonly clock: Clock;
-  /** Undefined for the directory. */
+  /** The app of a group. Undefined for the directory. */
   readonly appOf: (group: string) => ShardApp | undefined;
   readonly hooks: Pick<AppWithHooks, 'describeBuild' | 'describeLog'>;
   readonly sizes: ShardSizes;
@@ -32,7 +32,7 @@ export async function hostReport(sources: ReportSources): Promise<HostReport> {
   for (const group of [...host.groups.values()]) {
     const status = group.status();
     const report = replicaReport(status);
-    // The host renews such a replica by itself.
+    // A blank replica that was refused is no problem, because the host renews it by itself.
     if (!isRefusedBlank(group)) collectProblems(replicaProblems, host.id, { ...status, problems: failedChecks });
     const app = appOf(group.id);
     const bytes = app === undefined ? report.bytes : sizes.of(app, report.appliedIndex);

@@ -1,4 +1,4 @@
-// A host judges its replicas by the rules of a node without shards, and reports each kind of problem once.
+// A host checks its replicas by the rules of a node without shards, and reports each kind of problem once.
 import { diskProblems, localProblems, type Problem, withoutNote } from '@lolraft/raft-client/internal';
 import type { NodeStatus } from '@lolraft/raft-core';
 import { namesText } from './diagnose.js';
@@ -13,7 +13,7 @@ function add(found: ReplicaProblem[], problem: Problem, group?: string): void {
 
 /** Adds the problems of one replica to those of its host. */
 export function collectProblems(found: ReplicaProblem[], host: string, status: NodeStatus): void {
-  // The report of the host has a full disk, also without any replica.
+  // A full disk is left out, because the host's report shows it, also without any replica.
   for (const problem of diskProblems(host, status)) if (problem.kind !== 'diskFull') add(found, problem);
   for (const problem of localProblems(host, status)) add(found, problem, status.group);
 }

@@ -14,7 +14,7 @@ export interface HostQuota {
 
 /** @internal What a host reports of the code of a declared app. */
 export interface AppBuild {
-  /** Equal on hosts with the same functions and migrations. */
+  /** An id that is equal on hosts with the same functions and migrations. */
   readonly id: string;
   /** The option `version` of the app. */
   readonly version: number;
@@ -26,30 +26,30 @@ export interface AppBuild {
 
 /** @internal What a replica of a declared app reports of its state, once it has one. */
 export interface ShardLog {
-  /** Keys move only between groups with the same value, or to one without a state. */
+  /** The shape of the state. Keys move only between groups with the same shape, or to one without a state. */
   readonly shape: string;
   /** The option `version` of the app that the data has. */
   readonly version: number;
-  /** Whether it has a log of calls from before 0.5.0. */
+  /** Whether the replica has a log of calls from before 0.5.0. */
   readonly hasCalls: boolean;
-  /** Whether it leads, and has applied the entries of earlier terms. */
+  /** Whether the replica leads, and has applied the entries of earlier terms. */
   readonly leads: boolean;
 }
 
 /** A host's report of its actual state. */
 export interface HostReport {
   readonly id: string;
-  /** The id of its data directory. */
+  /** The id of the host's data directory. */
   readonly store: string;
   /** The address that the process states as its own. */
   readonly address: string;
-  /** The cluster versions that its build supports. Builds before 0.5.0 do not report them. */
+  /** The cluster versions that the host's build supports. Builds before 0.5.0 do not report them. */
   readonly versions?: VersionRange | undefined;
-  /** @internal Only for a declared app. Builds before 0.5.0 do not report it. */
+  /** @internal The host's build of a declared app, if it has one. Builds before 0.5.0 do not report it. */
   readonly app?: AppBuild | undefined;
   /** A readable reason why the host does not follow the map. */
   readonly problem?: string | undefined;
-  /** The id of the map that it follows. */
+  /** The id of the map that the host follows. */
   readonly mapId?: string | undefined;
   /** Set if the host may not enter itself in the map, and waits for an administrator to do so. */
   readonly joining?: { readonly zone?: string | undefined } | undefined;
@@ -57,13 +57,13 @@ export interface HostReport {
   readonly isExcluded?: boolean | undefined;
   readonly isDiskFull: boolean;
   readonly quota?: HostQuota | undefined;
-  /** From the host option `problems`. */
+  /** The failed checks of the host option `problems`. */
   readonly failedChecks: readonly FailedCheck[];
   readonly replicas: readonly ReplicaReport[];
   readonly replicaProblems: readonly ReplicaProblem[];
   readonly backup?: NodeStatus['backup'];
   readonly date?: NodeStatus['date'];
-  /** The offset of that date. The host that makes the survey adds it. */
+  /** The clock offset, measured from `date`. The host that makes the survey adds it. */
   readonly clock?: Offset | undefined;
 }
 
@@ -82,27 +82,27 @@ export interface ReplicaReport {
   readonly stateProblem?: string | undefined;
   /** How the replica differs from others, even if it still serves. */
   readonly divergence?: string | undefined;
-  /** Whether it is fetching or installing a snapshot. */
+  /** Whether the replica is fetching or installing a snapshot. */
   readonly isLoading?: boolean | undefined;
-  /** What is left of the snapshot that it is fetching. */
+  /** What is left of the snapshot that the replica is fetching. */
   readonly unfetchedBytes?: number | undefined;
-  /** Whether it knows no leader, or has no connection to it. */
+  /** Whether the replica knows no leader, or has no connection to it. */
   readonly lacksLeader?: boolean | undefined;
-  /** The hosts of the voters to which it has no connection, if any. */
+  /** The hosts of the voters to which the replica has no connection, if any. */
   readonly unreached?: readonly string[] | undefined;
   readonly term: number;
-  /** 0 for a replica that has got nothing from a leader yet. */
+  /** The last log index; 0 for a replica that has got nothing from a leader yet. */
   readonly lastIndex: number;
   readonly appliedIndex: number;
-  /** Undefined if it is not measured yet. */
+  /** The replica's size. Undefined if it is not measured yet. */
   readonly bytes: number | undefined;
-  /** Commands and queries that it has served since its start. */
+  /** Commands and queries that the replica has served since its start. */
   readonly calls: number;
-  /** Undefined for the directory. */
+  /** The replica's move status. Undefined for the directory. */
   readonly standing?: MoveStatus | undefined;
-  /** @internal Builds before 0.5.0 do not report it. */
+  /** @internal The state of a declared app in this replica. Builds before 0.5.0 do not report it. */
   readonly log?: ShardLog | undefined;
-  /** Set only on a leader. */
+  /** The state of the group. Only a leader reports it. */
   readonly leadership?: GroupState | undefined;
 }
 

@@ -15,7 +15,7 @@ export const NO_CONTACT = 'it has no contact with its leader';
 export class ServiceView {
   readonly map: ShardMap;
   readonly reports: Reports;
-  /** By group, and then by host. */
+  /** The reports of replicas, by group and then by host. */
   readonly #replicas = new Map<string, Map<string, ReplicaReport>>();
   readonly #needsContact: boolean;
 
@@ -31,7 +31,7 @@ export class ServiceView {
       }
   }
 
-  /** Undefined if the host is down. */
+  /** The report of a host. Undefined if the host is down. */
   host(id: string): HostReport | undefined {
     const report = Object.hasOwn(this.reports, id) ? this.reports[id] : undefined;
     return report === undefined || 'failure' in report || report.problem !== undefined ? undefined : report;
@@ -141,7 +141,7 @@ export class ServiceView {
     return membership !== undefined && (membership.joint || !membership.committed);
   }
 
-  /** A leader at rest may not have noticed that its majority is gone, so the voters are counted too. */
+  /** Whether a group serves. A leader at rest may not have noticed that its majority is gone, so voters are counted. */
   isAvailable(group: string): boolean {
     const leader = this.leader(group);
     if (leader === undefined || leader.stateProblem !== undefined) return false;

@@ -43,7 +43,7 @@ export class ShardSizes {
     this.#onFailure = onFailure;
   }
 
-  /** Bytes, as last measured. Undefined if the shard has not been measured with the ranges that it has now. */
+  /** A shard's bytes, as last measured. Undefined if it has not been measured with the ranges that it has now. */
   of(app: ShardApp, appliedIndex: number): number | undefined {
     if (app.parts.sizeInBytes !== undefined) return app.parts.sizeInBytes();
     const last = this.#measured.get(app);

@@ -25,7 +25,7 @@ export async function splitKey(
   const found = by === 'calls' ? middleOfCalls(app) : await middleOfBytes(app, bytes, clock, signal);
   const key = found?.slice(0, MAX_BOUNDARY);
   const { held } = app.holdings.standing();
-  // U+FFFF is reserved for state that belongs to no key: see `Parts.exportCommon`.
+  // U+FFFF is reserved for state that belongs to no key: see `KeyTransfer.exportCommon`.
   if (key === undefined || key === held[0]?.from || key.startsWith('\uffff')) return undefined;
   if (!held.some((range) => holdsKey(range, key))) return undefined;
   // An app whose keys must not move throws here, before the map shows one of them.

@@ -11,7 +11,7 @@ const SERVICE = 'lol.sharding.v1.RollbackBackup';
 
 /** Milliseconds for which the backups stay recent enough, if a later step of the switch has to be repeated. */
 const MAX_AGE = 600_000;
-/** Milliseconds after an attempt in which no host has saved one. Each attempt makes all shards take snapshots. */
+/** Milliseconds after an attempt in which no host has saved a backup. Each attempt makes all shards take snapshots. */
 const RETRY_DELAY = 60_000;
 
 export interface RollbackServiceDeps {
@@ -22,7 +22,7 @@ export interface RollbackServiceDeps {
   readonly log: (line: string) => void;
 }
 
-/** The side of each host. */
+/** The service by which each host saves its rollback backup. */
 export function rollbackService({ clientOptions, store, log }: RollbackServiceDeps): MountedService {
   async function* handle(_: Uint8Array, { signal }: { readonly signal: AbortSignal }): AsyncGenerator<Uint8Array> {
     await using shards = new ShardClient(clientOptions());
@@ -43,14 +43,17 @@ export function rollbackService({ clientOptions, store, log }: RollbackServiceDe
   return { name: SERVICE, maxCalls: 1, methods: { Save: { kind: 'stream', role: 'admin', handle } } };
 }
 
-/** A deposed coordinator must not replace the backup by one with shards that 0.4.0 cannot read. */
+/**
+ * Yields a backup's bytes, and fails if the logs of calls have ended meanwhile. A deposed coordinator must not replace
+ * the backup by one with shards that 0.4.0 cannot read.
+ */
 async function* beforeSwitch(parts: AsyncIterable<SnapshotPart>, shards: ShardClient): AsyncGenerator<Uint8Array> {
   for await (const { bytes } of parts) yield bytes;
   if ((await shards.map()).lastVersion?.isFinal === true)
     throw new UnavailableError('the logs of calls have ended meanwhile', 'not_applied');
 }
 
-/** The side of the coordinator. */
+/** Has the hosts save their rollback backups, on behalf of the coordinator. */
 export class RollbackBackups {
   readonly #groups: Pick<GroupClients, 'call'>;
   readonly #clock: Clock;
@@ -65,7 +68,7 @@ export class RollbackBackups {
   async save(map: ShardMap, signal: AbortSignal): Promise<string | undefined> {
     if (this.#last !== undefined && this.#clock.now() < this.#last.validUntil) return this.#last.problem;
     const failures: (string | undefined)[] = [];
-    // One after the other, so that the shards serve one transfer at a time.
+    // The hosts save one after the other, so that the shards serve one transfer at a time.
     for (const [id, { address }] of Object.entries(map.hosts)) {
       const failure = await this.#saveOn(map, address, signal);
       failures.push(failure === undefined ? undefined : `${id}: ${failure}`);
@@ -76,7 +79,7 @@ export class RollbackBackups {
     return problem;
   }
 
-  /** Resolves with the reason of a failure. */
+  /** Has one host save a backup. Resolves with the reason if that fails. */
   async #saveOn(map: ShardMap, node: string, signal: AbortSignal): Promise<string | undefined> {
     try {
       // The client of any group can call every host.

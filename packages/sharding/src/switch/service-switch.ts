@@ -20,7 +20,7 @@ import { switchObstacles } from './agreement.js';
 export interface ServiceSwitchDeps {
   readonly directory: Pick<DirectoryClient, 'read' | 'change'>;
   readonly groups: Pick<GroupClients, 'call'>;
-  /** That of this host. */
+  /** The app build of this host. */
   readonly build: () => AppBuild;
   /** Rule 2. Resolves with what the switch waits for, if no host has a backup. @throws {RaftError} */
   readonly saveBackups: (map: ShardMap, signal: AbortSignal) => Promise<string | undefined>;

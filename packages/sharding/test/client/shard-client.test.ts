@@ -63,6 +63,16 @@ describe('a client of shards', function () {
     expect(await service.get('a')).to.equal('xx');
   });
 
+  it('copies a command before it has a map', async () => {
+    await using service = await new MapService(['h1']).start();
+    await using client = new ShardClient(service.connection());
+    const buffer = append.slice();
+    const written = client.write('a', buffer);
+    buffer.set(mapCodec.command.encode({ op: 'append', key: 'a', value: 'y' }));
+    await written;
+    expect(await service.get('a')).to.equal('x');
+  });
+
   it('withdraws no command from a group that may have applied it', async () => {
     await using service = await new MapService(['h1']).start();
     const tap = new Tap(service.network.client());

@@ -91,6 +91,22 @@ describe('a range that a group serves', () => {
     expect([...source.app.state.keys()]).to.deep.equal(['a']);
   });
 
+  it('exports its own copies, and refuses anything but bytes', () => {
+    const [source] = begin();
+    source.give({ type: 'round', move, round: 1, isLast: true });
+    const buffer = new Uint8Array(2);
+    source.app.exportKeys = () => ({ bytes: buffer.fill(1), next: undefined });
+    source.app.exportCommon = () => ({ bytes: buffer.fill(2), next: undefined });
+    const exported = () => source.ownership.copy({ move, round: 1, from: 'm', maxBytes: 1_000 }, source.app, 0);
+    const { bytes } = exported()!;
+    buffer.fill(9);
+    expect([...Buffer.concat(bytes)]).to.deep.equal([1, 1, 2, 2]);
+    for (const name of ['exportCommon', 'exportKeys'] as const) {
+      source.app[name] = () => ({ bytes: 'text' as never, next: undefined });
+      expect(exported).to.throw(`the bytes of ${name} must be a Uint8Array`);
+    }
+  });
+
   it('takes the common state along, after the last write to its keys', () => {
     const [source, target] = begin();
     const common = ['one', 'two', 'three'];

@@ -14,7 +14,7 @@ import {
 const STORE_FILE = 'STORE';
 const HARD_STATE_FILE = 'hardstate';
 const DATABASE = 'db';
-/** Exists while a directory is being formatted. The other files hold no data yet. */
+/** The file that exists while a directory is being formatted. The other files hold no data yet. */
 const MARKER = 'FORMATTING';
 
 export type DirectoryState = 'fresh' | 'unfinished' | 'formatted';
@@ -72,7 +72,7 @@ export class DataDirectory {
     await syncDirectory(this.root);
   }
 
-  /** Idempotent. */
+  /** Removes the marker. Idempotent. */
   async endFormatting(): Promise<void> {
     try {
       await unlink(this.#marker);

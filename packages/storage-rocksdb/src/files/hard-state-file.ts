@@ -37,7 +37,7 @@ export interface SlotChange {
 export class HardStateFile {
   readonly #handle: FileHandle;
   readonly #path: string;
-  /** Indexed by slot number. Undefined means free. */
+  /** The slots, indexed by slot number. Undefined means free. */
   readonly #slots: (Slot | undefined)[];
   readonly #slotNumbers = new Map<GroupId, number>();
   #queue: Promise<void> = Promise.resolve();
@@ -131,7 +131,7 @@ export class HardStateFile {
     return countOpening(this.#handle);
   }
 
-  /** Waits for queued commits first. */
+  /** Closes the file, after the queued commits have ended. */
   async close(): Promise<void> {
     await this.#queue.catch(() => undefined);
     await this.#handle.close();
@@ -179,7 +179,7 @@ export class HardStateFile {
     if (free !== -1) return free;
     const slotNumber = this.#slots.length;
     const growth = Math.min(Math.max(slotNumber, FIRST_CAPACITY), MAX_GROWTH);
-    // Real zeros, not a hole: a later write must need no space.
+    // Write real zeros, not a hole: a later write must need no space.
     await writeFully(this.#handle, Buffer.alloc(2 * growth * PAGE_BYTES), (HEADER_PAGES + 2 * slotNumber) * PAGE_BYTES);
     await syncHandle(this.#handle, 'datasync');
     for (let i = 0; i < growth; i++) this.#slots.push(undefined);

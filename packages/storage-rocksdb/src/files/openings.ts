@@ -56,7 +56,7 @@ export async function isSameBoot(file: string): Promise<boolean> {
   }
 }
 
-/** Undefined if the system has no boot id. */
+/** The system's boot id, or undefined if it has none. */
 async function currentBoot(): Promise<Buffer | undefined> {
   const text = await readFile('/proc/sys/kernel/random/boot_id', 'latin1').catch(() => '');
   const boot = Buffer.from(text.replaceAll('-', '').trim(), 'hex');

@@ -17,7 +17,7 @@ const FIELDS = 4;
  */
 export class BlockIndex {
   #cells = new Float64Array(16 * FIELDS);
-  /** In blocks. */
+  /** The start of the used part of `#cells`, in blocks. */
   #start = 0;
   #end = 0;
   /** The index before the first entry of the first block. */
@@ -82,7 +82,7 @@ export class BlockIndex {
     this.#start += position;
   }
 
-  /** The first block now starts at `first`, and has this size. */
+  /** Records that the first block now starts at `first`, and has a size of `bytes`. */
   trimFirst(first: number, bytes: number): void {
     this.#base = first - 1;
     this.#cells[this.#start * FIELDS + 2] = bytes;

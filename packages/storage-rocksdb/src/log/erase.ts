@@ -9,7 +9,7 @@ const SPAN: Operation[] = [Buffer.of(0, 0), Buffer.of(2)].map((key) => ({ type: 
 
 /** The number of `deleteCompacted` calls after which the entries that are compacted now have no key. */
 export function stepsToDelete({ garbage }: GroupLog): number {
-  // One more for the first block, which a compaction may turn into garbage meanwhile.
+  // Count one more key for the first block, which a compaction may turn into garbage meanwhile.
   return Math.ceil((garbage.length + 1) / DELETES_PER_STEP);
 }
 

@@ -37,7 +37,7 @@ export interface Handle {
   batch(operations: Operation[], options: { sync: boolean }, callback: Callback): void;
   iterator(options: IteratorOptions): Iterator;
   compactRange(from: Buffer, to: Buffer, callback: Callback): void;
-  /** Empty if RocksDB does not know the property. */
+  /** The value of a property. Empty if RocksDB does not know the property. */
   getProperty(name: string): string;
 }
 

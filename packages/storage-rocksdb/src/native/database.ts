@@ -29,7 +29,7 @@ const PAGE_RECORDS = 1000;
 export class Database {
   readonly #handle: Handle;
   readonly #claim: MountClaim;
-  /** Each resolves when its scan has ended. */
+  /** One promise for each open scan, which resolves when the scan has ended. */
   readonly #scans = new Set<Promise<void>>();
   #pending = 0;
   #closing: Promise<void> | undefined;
@@ -41,7 +41,7 @@ export class Database {
   }
 
   /**
-   * Loads the native code on first use. Importing this package does not load it.
+   * Opens a database, and loads the native code on first use. Importing this package does not load it.
    * @throws {StorageLockedError} if the database is already open, in this or another process.
    */
   static async open(path: string, options: DatabaseOptions): Promise<Database> {
@@ -85,7 +85,7 @@ export class Database {
     }
   }
 
-  /** Undefined if the key does not exist. */
+  /** The value of a key, or undefined if the key does not exist. */
   async get(key: Buffer): Promise<Buffer | undefined> {
     try {
       return await this.#run<Buffer | undefined>((done) => this.#handle.get(key, { fillCache: true }, done));
@@ -155,7 +155,7 @@ export class Database {
     return this.#run((done) => this.#handle.compactRange(from, to, done));
   }
 
-  /** Waits for every pending call. Idempotent. */
+  /** Closes the database, after every pending call has ended. Idempotent. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -199,7 +199,7 @@ export async function loadNative(): Promise<(path: string) => Handle> {
   }
 }
 
-/** The cause and the remedy. Windows has no other durable storage to recommend. */
+/** Explains why RocksDB does not load, and the remedy. Windows has no other durable storage to recommend. */
 export function explainLoadFailure(
   error: unknown,
   { platform, arch }: Pick<NodeJS.Process, 'platform' | 'arch'>,
@@ -254,7 +254,7 @@ function nextPage(iterator: Iterator): Promise<KeyValue[]> {
   });
 }
 
-/** The binary for Windows is an older RocksDB, which takes the tables of other systems for damaged. */
+/** Maps a native error. The binary for Windows is an older RocksDB, which reports other systems' tables as damaged. */
 export function asError(error: Error, platform: NodeJS.Platform = process.platform): Error {
   if (platform === 'win32' && /unknown footer version/i.test(error.message))
     return new StorageFormatError(

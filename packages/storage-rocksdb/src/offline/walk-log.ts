@@ -28,7 +28,7 @@ export class LogWalk {
     if (parsed?.kind !== 'block') return;
     const { last, epoch } = parsed;
     const record = this.#record;
-    // Compacted, and not deleted yet.
+    // The block is compacted, and not deleted yet.
     if (last < record.firstIndex) return;
     const entries = cutEntries(value);
     const first = last - entries.length + 1;

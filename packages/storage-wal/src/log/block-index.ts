@@ -25,7 +25,7 @@ const BYTES = 5;
  */
 export class BlockIndex {
   readonly #usage: SegmentUsage;
-  /** Starts with one block. Many groups never need more, and so small an array needs no separate buffer. */
+  /** The array starts with one block. Many groups never need more, and so small an array needs no separate buffer. */
   #cells = new Float64Array(FIELDS);
   #start = 0;
   #end = 0;

@@ -25,7 +25,7 @@ export interface LogBounds {
 export interface GroupChange {
   readonly group: GroupId;
   readonly isRemoved?: true;
-  /** Encoded with the core's `encodeSnapshotRecord`. */
+  /** The snapshot record, encoded with the core's `encodeSnapshotRecord`. */
   readonly snapshot?: Uint8Array;
   readonly bounds?: LogBounds;
   readonly hardState?: HardState;
@@ -50,6 +50,8 @@ const MOVED = 64;
 const FIRST_INDEX = 128;
 const NOTES = 256;
 const COMMIT_INDEX = 512;
+
+const U64_BYTES = 8;
 
 /** Writes the flags (4 bytes), the group name and the present fields. The caller appends the bytes of the entries. */
 export function encodeChange(writer: ByteWriter, change: GroupChange): void {
@@ -91,6 +93,51 @@ export function decodeChange(reader: ByteReader): GroupChange {
   if ((flags & NOTES) !== 0) change.notes = reader.bytes();
   if ((flags & COMMIT_INDEX) !== 0) change.commitIndex = reader.u64();
   return change;
+}
+
+/**
+ * Skips changes, with their entries, up to the next one of `group` or to the end. It follows the layout of
+ * `decodeChange` but allocates nothing, because a read of one group passes the changes of hundreds of others.
+ */
+export function skipToGroup(reader: ByteReader, group: GroupId): void {
+  while (!reader.isAtEnd) {
+    const start = reader.offset;
+    const flags = reader.u32();
+    if (matchName(reader, group)) {
+      reader.offset = start;
+      return;
+    }
+    let entryBytes = 0;
+    if ((flags & SNAPSHOT) !== 0) reader.skip(reader.u32());
+    if ((flags & BOUNDS) !== 0) {
+      reader.skip(2 * U64_BYTES);
+      reader.skip(reader.u32() * U64_BYTES);
+    }
+    if ((flags & HARD_STATE) !== 0) {
+      reader.skip(U64_BYTES);
+      reader.skip(reader.u8());
+    }
+    if ((flags & CUT) !== 0) reader.skip(U64_BYTES);
+    if ((flags & ENTRIES) !== 0) {
+      reader.skip(2 * U64_BYTES);
+      entryBytes = reader.u32();
+      reader.skip(reader.u32() * U64_BYTES);
+    }
+    if ((flags & FIRST_INDEX) !== 0) reader.skip(U64_BYTES);
+    if ((flags & NOTES) !== 0) reader.skip(reader.u32());
+    if ((flags & COMMIT_INDEX) !== 0) reader.skip(U64_BYTES);
+    reader.skip(entryBytes);
+  }
+}
+
+/** Reads a name, and returns whether it is `expected`, without creating a string. */
+function matchName(reader: ByteReader, expected: string): boolean {
+  const length = reader.u8();
+  const end = reader.offset + length;
+  let isSame = length === expected.length;
+  for (let i = 0; isSame && i < length; i++) isSame = reader.u8() === expected.charCodeAt(i);
+  reader.skip(end - reader.offset);
+  return isSame;
 }
 
 function decodeRun(reader: ByteReader, isMoved: boolean): EntryRun {

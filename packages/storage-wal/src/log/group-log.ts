@@ -47,7 +47,7 @@ export class GroupLog {
     this.blocks = new BlockIndex(usage);
   }
 
-  /** Undefined until the group's first change is applied. Read-only for callers, but `apply` mutates it. */
+  /** The group's state, or undefined until its first change is applied. Callers only read it; `apply` mutates it. */
   get state(): StoredGroup | undefined {
     return this.#state;
   }
@@ -126,7 +126,7 @@ export class GroupLog {
     if (commitIndex !== undefined) state.commitIndex = commitIndex;
   }
 
-  /** The group's full state, without entry locations. Each segment starts with this for every group. */
+  /** The group's full state, without entry locations. Each segment starts with the state of every group. */
   describe(): GroupChange {
     const state = this.#state;
     invariant(state !== undefined, `group ${this.group} is not there`);

@@ -1,6 +1,7 @@
 import { CorruptionError, EntryBatch, type GroupId, InvalidArgumentError } from '@lolraft/raft-core';
 import { ENTRY_HEADER_BYTES } from '@lolraft/raft-core/internal';
 import type { Extent } from './block-index.js';
+import type { GroupChange } from './group-change.js';
 import type { GroupLog } from './group-log.js';
 import { HEADER_BYTES, isBodyValid, readHeader } from './record.js';
 import { readChanges } from './record-reader.js';
@@ -57,13 +58,10 @@ interface ReadRange {
 function planReads({ blocks }: GroupLog, from: number, to: number, maxBytes: number): ReadRange[] {
   const found: ReadRange[] = [];
   const start = blocks.find(from);
-  // The first block may have few entries at or after `from`, so its size is not counted. `take` applies the exact
-  // limit.
-  for (
-    let at = start, bytes = 0;
-    at < blocks.length && blocks.first(at) <= to && (at === start || bytes < maxBytes);
-    at++
-  ) {
+  for (let at = start, bytes = 0; at < blocks.length && blocks.first(at) <= to; at++) {
+    // A block is read and verified completely, so one that does not fit is left to the next read.
+    bytes += blocks.bytes(at);
+    if (at > start && bytes > maxBytes) break;
     const extent = blocks.place(at);
     const block: Block = { extent, last: blocks.last(at) };
     const range = found.at(-1);
@@ -74,7 +72,6 @@ function planReads({ blocks }: GroupLog, from: number, to: number, maxBytes: num
       range.extent = joined;
       range.blocks.push(block);
     }
-    if (at > start) bytes += blocks.bytes(at);
   }
   return found;
 }
@@ -110,15 +107,16 @@ class EntryCollector {
         throw new CorruptionError(
           `group ${this.#group}: segment ${extent.segment} of the log is damaged at byte ${offset + at}`,
         );
-      readChanges(bytes, at, header, ({ group, entries }, from, to) => {
-        if (group !== this.#group || entries === undefined) return;
+      const collect = ({ entries }: GroupChange, from: number, to: number): void => {
+        if (entries === undefined) return;
         const { firstIndex, lastIndex } = entries;
         if (this.#next < firstIndex || this.#next > lastIndex || this.#next > until) return;
         const start = skipEntries(bytes, from, this.#next - firstIndex);
         const end = until >= lastIndex ? to : skipEntries(bytes, start, until - this.#next + 1);
         this.#pieces.push(bytes.subarray(start, end));
         this.#next = Math.min(until, lastIndex) + 1;
-      });
+      };
+      readChanges(bytes, at, header, collect, this.#group);
       at += HEADER_BYTES + header.bodyLength;
     }
     if (this.#next <= until)

@@ -1,5 +1,6 @@
 import { open, type FileHandle } from 'node:fs/promises';
 import { CorruptionError } from '@lolraft/raft-core';
+import { Semaphore } from '@lolraft/raft-core/internal';
 import { retryOpen } from '@lolraft/storage-kit';
 import type { SegmentFolder } from '../files/segment-folder.js';
 import type { Extent } from './block-index.js';
@@ -8,6 +9,12 @@ import { segmentSeed } from './record.js';
 
 /** Segments that are held open for reading. */
 const MAX_OPEN = 64;
+/**
+ * File reads in progress at a time. At a start, all groups read at once. Without a limit, each would hold a buffer,
+ * and one turn of the event loop would verify them all.
+ */
+export const MAX_READS = 16;
+const NEVER_ABORTED = new AbortController().signal;
 
 interface Reader {
   readonly handle: Promise<FileHandle>;
@@ -19,14 +26,15 @@ interface Reader {
 /** Reads from segments, and keeps the most recently used files open. */
 export class SegmentReaders implements ExtentReader {
   readonly #folder: SegmentFolder;
-  /** Least recently used first. */
+  /** The open files by segment, least recently used first. */
   readonly #readers = new Map<number, Reader>();
+  readonly #slots = new Semaphore(MAX_READS);
 
   constructor(folder: SegmentFolder) {
     this.#folder = folder;
   }
 
-  /** The caller owns the returned bytes. @throws {CorruptionError} if the segment is too short. */
+  /** Reads an extent. The caller owns the returned bytes. @throws {CorruptionError} if the segment is too short. */
   async read({ segment, offset, length }: Extent): Promise<Buffer> {
     const reader = this.#readers.get(segment) ?? {
       handle: retryOpen(() => open(this.#folder.file(segment), 'r')),
@@ -36,8 +44,11 @@ export class SegmentReaders implements ExtentReader {
     reader.users++;
     this.#readers.delete(segment);
     this.#readers.set(segment, reader);
+    let release: (() => void) | undefined;
     try {
+      // The file is opened first, so that a queued read survives the deletion of its segment.
       const handle = await reader.handle;
+      release = await this.#slots.take(NEVER_ABORTED);
       const bytes = Buffer.allocUnsafeSlow(length);
       for (let read = 0; read < length; ) {
         const { bytesRead } = await handle.read(bytes, read, length - read, offset + read);
@@ -50,6 +61,7 @@ export class SegmentReaders implements ExtentReader {
       this.forget(segment);
       throw error;
     } finally {
+      release?.();
       reader.users--;
       if (reader.isForgotten) this.#closeUnused(reader);
       for (const [other] of this.#readers) {

@@ -26,7 +26,7 @@ const ZEROS = Buffer.alloc(1024 * 1024);
  * only a fixed cost for each write.
  */
 const LARGE_WRITE_BYTES = 32 * 1024;
-/** The weight of the last write in that average. */
+/** The weight of the last write in the average write size. */
 const LAST_WRITE_WEIGHT = 1 / 16;
 /** A longer write counts as this long, so that a single one does not stop the zeros for the small ones after it. */
 const MAX_AVERAGED_BYTES = 8 * LARGE_WRITE_BYTES;
@@ -60,11 +60,11 @@ export class SegmentedLog {
   /** The segment is written or zero-filled up to this offset. */
   #preallocatedTo: number;
   #preallocating: Promise<void> | undefined;
-  /** An exponential moving average. */
+  /** An exponential moving average of the size of a write. */
   #averageWriteBytes = 0;
   #removing: Promise<void> = Promise.resolve();
   #mover: Mover | undefined;
-  /** Incremented by each write that relocates entries. */
+  /** The number of writes that have relocated entries. */
   moves = 0;
   /** Size of the last segment's head, which holds the state of all groups. */
   #headBytes: number;
@@ -232,7 +232,7 @@ export class SegmentedLog {
     return this.#oldest <= last;
   }
 
-  /** Takes one short step to empty these segments, however little of them is dead. */
+  /** Takes one short step to empty the segments up to `last`, however little of them is dead. */
   async moveFromSegmentsUpTo(last: number): Promise<void> {
     if (this.#end.segment === last || this.#end.offset >= this.#limit) await this.beginSegment();
     if (!this.hasSegmentsUpTo(last)) return;

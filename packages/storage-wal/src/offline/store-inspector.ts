@@ -149,7 +149,7 @@ async function readMark(
   }
 }
 
-/** Returns fewer bytes only at the end of the file. */
+/** Reads `length` bytes at `offset`. Returns fewer only at the end of the file. */
 async function readUpTo(file: string, offset: number, length: number): Promise<Buffer> {
   const handle = await open(file, 'r');
   try {

@@ -5,7 +5,7 @@ import { Duplex } from 'node:stream';
 /** Private members of a call of grpc-js. Only the first interceptor gets the call that has them. */
 export interface CallInternals {
   readonly stream: ServerHttp2Stream;
-  /** @param message With its prefix. */
+  /** @param message The message, with its prefix. */
   decompressMessage: (message: Buffer, encoding: string) => Buffer | Promise<Buffer>;
 }
 

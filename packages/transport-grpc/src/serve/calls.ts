@@ -75,7 +75,7 @@ export class Calls {
       .then((response) => {
         if (call.cancelled) return;
         const bytes = codec.response(response);
-        // grpc-js emits this at the end of every call, also of one that has succeeded.
+        // grpc-js emits `cancelled` at the end of every call, also of one that has succeeded.
         const onEnd = (release: () => void): void => void call.once('cancelled', release);
         if (bytes.length > this.#context.limits.maxMessageBytes)
           fail(tooLarge(response, `a response of ${String(bytes.length)} bytes is over the limit`));
@@ -104,8 +104,8 @@ export class Calls {
   }
 
   /**
-   * HTTP/2 flow control bounds the data in flight, per stream and direction. In addition, this buffers one client
-   * message and one window of responses.
+   * HTTP/2 flow control bounds the data in flight, per stream and direction. In addition, a duplex call buffers one
+   * client message and one window of responses.
    */
   duplex(codec: MethodCodec, call: ServerDuplexStream<Uint8Array, Uint8Array>): void {
     const fail = (error: RaftError): void => void call.emit('error', failureOf(error));

@@ -47,7 +47,7 @@ export class Health {
   }
 
   async addTo(server: Server, admit: (peer: string) => void): Promise<void> {
-    // It reads a file as it loads, which only a listener needs.
+    // The package is imported late, because it reads a file as it loads, and only a listener needs it.
     const { service } = await import('grpc-health-check');
     server.addService(service, {
       check: (call: Check, callback: sendUnaryData<HealthResponse>) => {

@@ -24,7 +24,7 @@ export class KeepAlive {
     this.#ping = ping;
   }
 
-  /** Call it periodically. @param now The time of the `AwakeClock`, in milliseconds. */
+  /** Checks the connection. Call it periodically. @param now The time of the `AwakeClock`, in milliseconds. */
   isDead(now: number, { interval, timeout }: KeepAliveOptions): boolean {
     const delay = Math.min(this.#pingedBytes - this.#confirmedBytes, MAX_BYTES_AHEAD) / MIN_BYTES_PER_MS;
     const liveness = this.#idle.judge(now, this.#socket.bytesRead, { interval, timeout: interval + delay + timeout });

@@ -65,7 +65,7 @@ export class GrpcListener implements CarrierListener {
   readonly #listener: SocketServer;
   readonly #tlsServer: TlsServer | undefined;
   readonly #server: Server;
-  /** One for each socket, because grpc-js can drain only all connections of an injector. */
+  /** One injector for each socket, because grpc-js can drain only all connections of an injector. */
   readonly #injectors = new Set<ReturnType<Server['createConnectionInjector']>>();
   readonly #renewals: Renewals;
   readonly #calls: Calls;
@@ -140,7 +140,7 @@ export class GrpcListener implements CarrierListener {
       const reason = listenFailure(error);
       throw new UnavailableError(`cannot listen on ${host}:${String(port)}: ${reason}`, 'not_applied', error);
     }
-    // Such as EMFILE at accept: the connection is lost, the listener is not.
+    // After an error such as EMFILE at accept, the connection is lost, but the listener is not.
     this.#listener.on('error', (error) => this.#context.onRefused(`the listener failed: ${error.message}`, 'listener'));
     return (this.#listener.address() as AddressInfo).port;
   }
@@ -156,7 +156,7 @@ export class GrpcListener implements CarrierListener {
       {
         connect: (call: Bidi) => {
           const channel = this.#onStream(call, LINK_CODEC, (opened) => this.#context.onOpen(opened));
-          // Safe after `onOpen`, because no channel is admitted synchronously.
+          // It is safe to set the deadline after `onOpen`, because no channel is admitted synchronously.
           this.#handshakeDeadlines.set(channel, this.#context.now() + this.#context.timings.handshakeTimeout);
         },
       },
@@ -352,7 +352,7 @@ export class GrpcListener implements CarrierListener {
     }
   }
 
-  /** Calls in flight continue until the sockets are destroyed. A connection closes once it has no calls. */
+  /** Stops listening. Calls in flight continue until the sockets are destroyed. A connection closes once it is idle. */
   close(): Promise<void> {
     this.#closing = true;
     this.#calls.close();

@@ -1,6 +1,7 @@
 import type { CallOptions, InvokeDuplexRequest, InvokeItem } from '@lolraft/raft-core';
 import {
   AbortedError,
+  checkedBytes,
   copyBytes,
   InternalError,
   InvalidArgumentError,
@@ -57,7 +58,7 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
   override sent(now: number): void {
     if (this.isOver || this.isSent) return;
     super.sent(now);
-    // Deferred, because this runs the caller's code, which must not re-enter the connection.
+    // Sending is deferred, because it runs the caller's code, which must not re-enter the connection.
     queueMicrotask(() => void this.#send());
   }
 
@@ -72,13 +73,13 @@ export class ClientDuplex extends ClientCall implements AsyncIterator<InvokeItem
 
   #put(bytes: Uint8Array): number {
     const maxBytes = this.#deps.maxMessageBytes;
-    if (bytes.length > maxBytes) {
+    if (checkedBytes(bytes).length > maxBytes) {
       throw new InvalidArgumentError(
         `a message of ${String(bytes.length)} bytes exceeds the message size limit: ` +
           `${String(maxBytes)} bytes (see maxMessageBytes)`,
       );
     }
-    // Copied, because the message is sent at the end of the turn, and the source may reuse its buffer.
+    // The message is copied, because it is sent at the end of the turn, and the source may reuse its buffer.
     this.#deps.send({ type: 'input', id: this.id, bytes: copyBytes(bytes) });
     return creditFor(bytes);
   }

@@ -16,14 +16,14 @@ export const HELLO: Hello = { type: 'client', protocolMin: PROTOCOL_MIN, protoco
 
 /** The first calls of a connection, encoded before it opens. `PipelinedClient.adopt` receives their responses. */
 export interface EarlyCalls {
-  /** Their ids begin at 1. */
+  /** The calls, whose ids begin at 1. */
   readonly calls: readonly UnaryCall[];
   readonly responses: ReadonlyMap<ServiceRequest, Promise<ServiceResponse>>;
-  /** One `client` message. */
+  /** The calls, encoded as one `client` message. */
   readonly bytes: Uint8Array;
 }
 
-/** Undefined if there are no calls, or one is invalid. The caller then gets that error from an ordinary call. */
+/** Encodes the calls. Undefined if there are none, or one is invalid: an ordinary call then reports its error. */
 export function encodeEarlyCalls(early: readonly EarlyCall[] = []): EarlyCalls | undefined {
   if (early.length === 0) return undefined;
   const calls: UnaryCall[] = [];

@@ -127,7 +127,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   }
 
   call(request: ServiceRequest, options: CallOptions = {}): Promise<ServiceResponse> {
-    // Copied, because the caller may reuse its buffer while the request is queued.
+    // The request is copied, because the caller may reuse its buffer while the request is queued.
     return new Promise((resolve, reject) => this.#call(copyRequest(request), options, { resolve, reject }));
   }
 
@@ -279,7 +279,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
       messages,
       sizeOf,
       BATCH_LIMITS,
-      (batch) => writeClientFrame(batch, this.#connection.allocate),
+      (batch) => this.#connection.local?.calls.pack(batch) ?? writeClientFrame(batch, this.#connection.allocate),
       (encoded) => this.#connection.offer('client', 'service', encoded),
       ({ id }, error) => {
         // The message was not sent, so the node needs no cancellation.
@@ -300,7 +300,7 @@ export class PipelinedClient implements ClientConnection, ConnectionOwner {
   }
 
   onMessage(_type: FrameType, bytes: Uint8Array): void {
-    for (const message of decodeServerFrame(bytes)) {
+    for (const message of this.#connection.local?.responses.unpack(bytes) ?? decodeServerFrame(bytes)) {
       const { id } = message;
       const call = this.#calls.get(id);
       if (call === undefined) {

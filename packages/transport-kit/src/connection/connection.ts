@@ -4,6 +4,7 @@ import { endAtExpiry } from '../security/renewals.js';
 import type { Channel, ChannelEvents } from './channel.js';
 import { ABNORMAL_CLOSE, CloseCode, fitReason } from './close-codes.js';
 import type { Framing } from './framing.js';
+import type { LocalFrames } from './local-frames.js';
 import { SendMemory } from './send-memory.js';
 import { IdleDetector, type KeepAliveOptions } from './idle-detector.js';
 import type { Flushable, FlushScheduler } from './flush-scheduler.js';
@@ -45,7 +46,7 @@ export const NO_OWNER: ConnectionOwner = {
 };
 
 export interface ConnectionOptions {
-  /** Called once for each connection. */
+  /** Creates the frame writer and reader. It is called once for each connection. */
   readonly framing: () => Framing;
   /** The time limit of a graceful close, in milliseconds. */
   readonly closeTimeout: number;
@@ -55,6 +56,8 @@ export interface ConnectionOptions {
 export class Connection implements Flushable, ChannelEvents {
   readonly channel: Channel;
   owner: ConnectionOwner;
+  /** @internal The batches that pass without encoding. Set if both ends are in this process. */
+  local: LocalFrames | undefined;
   readonly #flusher: FlushScheduler;
   readonly #writer: Framing['writer'];
   readonly #reader: Framing['reader'];
@@ -133,20 +136,19 @@ export class Connection implements Flushable, ChannelEvents {
 
   /** @param isScheduled Whether a flush is still to come in this turn. */
   #send(isScheduled: boolean): void {
-    // Borrow only if the queue is empty: otherwise a stalled reader would retain one block per turn.
-    const hasBorrowed = this.channel.freesFrames === true && this.#isDrained && this.#memory.borrow();
+    this.#releaseMemory();
     try {
-      try {
-        this.owner.onFlush();
-      } finally {
-        // Cleared only now: messages offered during `onFlush` are written below, and need no other flush.
-        this.#scheduled &&= isScheduled;
-      }
-      // The owner may have more to send, even if none of its messages could be encoded.
-      if (!this.#pump() && this.isOpen && this.#isDrained) this.owner.onDrain();
+      this.owner.onFlush();
     } finally {
-      if (hasBorrowed) this.#memory.release(this.#isDrained);
+      // The flag is cleared only now: messages offered during `onFlush` are written below, and need no other flush.
+      this.#scheduled &&= isScheduled;
     }
+    // The owner may have more to send, even if none of its messages could be encoded.
+    if (!this.#pump() && this.isOpen && this.#isDrained) this.owner.onDrain();
+  }
+
+  #releaseMemory(): void {
+    if (this.channel.freesFrames === true && this.#isDrained) this.#memory.release();
   }
 
   get #isDrained(): boolean {
@@ -200,9 +202,10 @@ export class Connection implements Flushable, ChannelEvents {
       channel.write(frame);
       window?.onSent(frame.length);
     }
+    if (wrote) channel.uncork();
+    this.#releaseMemory();
     if (!wrote) return false;
     this.#hasWritten = true;
-    channel.uncork();
     this.owner.onDrain();
     return true;
   }
@@ -257,11 +260,13 @@ export class Connection implements Flushable, ChannelEvents {
   }
 
   /**
-   * A connection that moves bytes is alive. This checks that for the remote side, and lets the remote side see it.
+   * Checks that the remote side is alive, and shows it that this side is. A connection that moves bytes is alive.
    * @param now The time of the `AwakeClock`, in milliseconds.
    */
   tick(now: number, keepAlive: KeepAliveOptions): void {
     const { channel } = this;
+    this.#releaseMemory();
+    this.#memory.abandon();
     // While reading is paused, the only evidence of liveness is that the remote side accepts output.
     const bytes = this.#paused ? channel.taken : channel.received;
     const liveness = this.#idleDetector.judge(now, bytes, keepAlive);
@@ -270,12 +275,12 @@ export class Connection implements Flushable, ChannelEvents {
       channel.terminate();
     } else if (!this.isOpen) return;
     else if (this.#paused) {
-      // Its pings go unread, so send an unsolicited keep-alive. Unsent data has the same effect.
+      // The remote side's pings go unread, so send an unsolicited keep-alive. Unsent data has the same effect.
       if (channel.unsent === 0) channel.ping();
     } else if (this.#isProgressDue() || liveness === 'ping') channel.ping();
   }
 
-  /** The sender of a long message cannot see that it arrives, and its own pings wait behind it. */
+  /** Whether to send a keep-alive: the sender of a long message cannot see it arrive, and its pings wait behind it. */
   #isProgressDue(): boolean {
     const { received, unsent } = this.channel;
     const isDue = !this.#hasWritten && unsent === 0 && received - this.#reportedBytes >= PROGRESS_BYTES;

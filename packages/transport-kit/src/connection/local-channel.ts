@@ -42,8 +42,8 @@ export class LocalChannel implements Channel {
 
   write(frame: Uint8Array): void {
     if (!this.isOpen) return;
-    // The receiver owns a copy, in a `Buffer` as from a socket.
-    this.#frames.push(Buffer.from(frame));
+    // The receiver owns the frame from now on: without `freesFrames`, the sender does not use it again.
+    this.#frames.push(frame);
     this.unsent += frame.length;
     this.#schedule();
   }
@@ -82,7 +82,7 @@ export class LocalChannel implements Channel {
     }
   }
 
-  /** An end that is still paused loses its input, as at the timeout of a closing handshake. */
+  /** Closes both ends. An end that is still paused loses its input, as at the timeout of a closing handshake. */
   close(code: number, reason: string): void {
     if (!this.isOpen) return;
     const ends = [this, this.other];

@@ -54,7 +54,7 @@ export interface LinkContext {
   onOriginalRunning?(peer: NodeId): void;
 }
 
-/** Any other refusal is likely to repeat, so it is retried with the maximum backoff. */
+/** Refusals that soon end. Any other is likely to repeat, so it is retried with the maximum backoff. */
 const TRANSIENT_REFUSALS: ReadonlySet<RefusalReason> = new Set(['closing', 'overloaded', 'duplicate']);
 
 const TLS_FAILURES: readonly AnyReason[] = [
@@ -102,7 +102,7 @@ export class PeerLink implements PeerSessionEvents {
   #dialledAt = 0;
   /**
    * The generation of the certificates when the last accepted dial began. It is also assumed for an incoming connection
-   * whose accept nobody has watched. That costs at most one more dial for each reload.
+   * whose accept was not watched. That costs at most one more dial for each reload.
    */
   #generation = 0;
   #retry: NodeJS.Timeout | undefined;
@@ -117,7 +117,7 @@ export class PeerLink implements PeerSessionEvents {
   #former: PeerIdentity | undefined;
   #checks: CopyCheck[] = [];
   readonly counts: TrafficCount = { messagesSent: 0, bytesSent: 0, messagesReceived: 0, bytesReceived: 0 };
-  /** @internal Why the latest dial has failed, if on a certificate. An older connection may still work. */
+  /** @internal Why the latest dial has failed, if a certificate was the cause. An older connection may still work. */
   certificateRefusal: Failure | undefined;
   #traffic = 0;
   #idleSince = 0;
@@ -419,7 +419,7 @@ export class PeerLink implements PeerSessionEvents {
     this.#standby = undefined;
     this.#goDown(reason);
     this.#promote(session);
-    // Drop their remaining input, which must not be delivered after messages of the new connection.
+    // Drop the old connections' remaining input, which must not be delivered after messages of the new one.
     for (const each of former) each?.connection.fail(CloseCode.Replaced, REPLACED);
   }
 

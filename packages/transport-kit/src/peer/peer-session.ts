@@ -96,12 +96,12 @@ export class PeerSession implements ConnectionOwner {
     connection.limitInFlight();
   }
 
-  /** Grows with each message sent or received. */
+  /** A counter that grows with each message sent or received. */
   get traffic(): number {
     return this.#traffic;
   }
 
-  /** Queues for the end of the turn; returns how many were dropped. */
+  /** Queues the messages for the end of the turn; returns how many were dropped. */
   send(envelopes: readonly PeerEnvelope[]): number {
     const takesMore = this.connection.takesMore;
     let dropped = 0;

@@ -26,7 +26,7 @@ export class Peers implements Flushable {
     return this.#isClosed;
   }
 
-  /** Takes effect at the end of the turn, so that nothing is reported from within the call. */
+  /** Sets the peers' addresses at the end of the turn, so that nothing is reported from within the call. */
   set(peers: ReadonlyMap<NodeId, string>, fallbackAddresses: ReadonlyMap<NodeId, string>): void {
     if (this.#isClosed) return;
     this.#wanted = new Map(peers);

@@ -16,7 +16,7 @@ type Rule =
 /** Matches the line endings of all platforms. */
 const LINE_END = /\r\n?|\n/;
 
-/** NaN if it is no date. A doubtful one is only a warning, because a node must start with the file of a release. */
+/** Parses an expiry; NaN if it is no date. A doubtful one only warns: a node must start with the file of a release. */
 function expiryOf(text: string, lineIndex: number): number {
   const { value, problem } = readDate(text);
   if (problem === undefined) return value;
@@ -125,7 +125,7 @@ export function narrowPolicy(former: AccessPolicy, text: string): AccessPolicy {
   };
 }
 
-/** The role that every one of these includes. */
+/** The role that every one of `roles` includes. */
 function weakestRole(roles: readonly AccessRole[]): AccessRole {
   return ACCESS_ROLES.find((role) => roles.includes(role)) ?? 'read';
 }

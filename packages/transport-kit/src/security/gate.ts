@@ -35,9 +35,9 @@ export function isCertified(security: ConnectionCredentials['security']): boolea
 
 /** Holds the access policy for all of a node's connections, whatever their protocol. */
 export class Gate {
-  /** @internal Applies with or without a policy, and whichever token the caller has. */
+  /** @internal The check for revoked certificates. It applies with or without a policy, and with any token. */
   revocation: ((certificate: Parameters<RevocationCheck>[0]) => string | Failure | undefined) | undefined;
-  /** @internal Without it, no node counts as a member. */
+  /** @internal Checks whether a node is a member. Without this check, no node counts as a member. */
   isMember: TransportHandlers['isMember'];
   /** @internal Whether a caller needs a trusted certificate while there is no policy. */
   needsCertificate = false;
@@ -83,12 +83,12 @@ export class Gate {
     };
   }
 
-  /** Undefined if there is no policy, so every caller that is let in has full access. */
+  /** The policy's authenticator. Undefined if there is no policy, so every caller that is let in has full access. */
   get authenticator(): Authenticator | undefined {
     return this.#authenticator;
   }
 
-  /** Incremented whenever the policy is replaced. */
+  /** The version of the policy, which is incremented whenever the policy is replaced. */
   get version(): number {
     return this.#version;
   }
@@ -100,9 +100,9 @@ export class ConnectionGuard {
   readonly #credentials: ConnectionCredentials;
   readonly #onAdmitted: () => string | undefined;
   #isAdmitted = false;
-  /** Cached, because each read parses the certificate, and a closed socket has none. */
+  /** The TLS state. It is cached, because each read parses the certificate, and a closed socket has none. */
   readonly #security: ConnectionCredentials['security'];
-  /** The `notBefore` of that certificate. */
+  /** The `notBefore` of the caller's certificate. */
   readonly #certificateDate: number;
   #certifiedNodes: readonly NodeId[] | undefined;
   /** Caches the last caller, since a connection rarely changes its token. */
@@ -185,7 +185,7 @@ export class ConnectionGuard {
     throw new PermissionDeniedError(`${request.type} needs the role ${needed}, and ${caller.name} has ${caller.role}`);
   }
 
-  /** Never cached, so that a removal applies to open connections. */
+  /** Throws unless the node is a member. The result is never cached, so that a removal applies to open connections. */
   #checkMember(node: NodeId): void {
     const { isMember } = this.#gate;
     const nodes = (this.#certifiedNodes ??= this.#gate.nodesIn(this.#security));

@@ -15,11 +15,11 @@ import type { TlsOptions } from './tls.js';
 
 /** The settings of a port that serves data. */
 export interface DataPort {
-  /** For messages, such as `etcd's port`. */
+  /** The port's name in messages, such as `etcd's port`. */
   readonly name: string;
-  /** The host on which it listens, and the one that it advertises. */
+  /** The host on which the port listens, and the one that it advertises. */
   readonly hosts: readonly string[];
-  /** Undefined without TLS. Of `ca`, only its presence counts. */
+  /** The TLS options; undefined without TLS. Of `ca`, only its presence counts. */
   readonly tls: { readonly ca?: unknown; readonly require?: TlsOptions['require'] | undefined } | undefined;
   readonly hasPolicy: boolean;
   readonly acceptsPeers: boolean;
@@ -39,7 +39,7 @@ export type PortAccess =
 /** The settings would open a port to strangers. */
 export class InsecurePortError extends InvalidArgumentError {}
 
-/** Applies the rule. */
+/** Applies the rule for ports, which the top of this file states. */
 export function portAccess({ name, hosts, tls, hasPolicy, acceptsPeers, insecure, optionNames }: DataPort): PortAccess {
   const host = hosts.find((each) => !isLoopback(each));
   if (host === undefined || insecure) return { type: 'allowed' };

@@ -57,7 +57,7 @@ export interface TlsOptions extends ClientTlsOptions {
   readonly authorizePeer?: (peer: PeerIdentity, certificate: PeerCertificate) => string | undefined;
 }
 
-/** A node's options also serve its clients. */
+/** The names of the TLS options. Those of a node are included, because a node's options also serve its clients. */
 const TLS_OPTIONS = {
   ca: true,
   cert: true,
@@ -107,7 +107,7 @@ export function trustOptions(
   if (texts === undefined) return {};
   const ca = [texts].flat().map(pem);
   const all = certificatesIn(texts);
-  // The mark alone makes OpenSSL skip the dates of that certificate.
+  // The mark alone makes OpenSSL skip the dates of a marked certificate.
   const anchors = all.filter(
     (each) => each.ca && Date.parse(each.validTo) > Date.now() && !all.some((issuer) => each.checkIssued(issuer)),
   );
@@ -229,7 +229,7 @@ export function ownSecurity(tls: TlsOptions | undefined): ChannelSecurity | unde
   return { authorized: true, problem: '', certificate: certificatesIn(tls.cert)[0]?.toLegacyObject() };
 }
 
-/** Reading a chain is slow. */
+/** Caches the expiry of each socket's certificates, because reading a chain is slow. */
 const expiries = new WeakMap<TLSSocket, number>();
 
 function expiryOf(socket: TLSSocket): number {

@@ -180,7 +180,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
       }
       const frame = this.#frames.shift();
       if (frame === undefined) return false;
-      this.#messages = decodeClientFrame(frame.bytes).values();
+      this.#messages = (this.connection.local?.calls.unpack(frame.bytes) ?? decodeClientFrame(frame.bytes)).values();
       this.#receivedAt = frame.at;
     }
     return true;
@@ -415,7 +415,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
     });
   }
 
-  /** Resumes one call at a time, since its response may use all capacity. The next follows once that is flushed. */
+  /** Resumes one call at a time, since its response may use all capacity. The next follows after the flush. */
   #resumeNext(): void {
     if (!this.hasRoom()) return;
     this.#writes.resume();
@@ -440,7 +440,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
       this.#abortStream(stream, new OverloadedError(NO_MEMORY, outcomeOf(item)));
       return;
     }
-    // Copied, because the item is sent at the end of the turn, and the method may reuse its buffer.
+    // The item is copied, because it is sent at the end of the turn, and the method may reuse its buffer.
     const kept = item.type === 'invokeItem' ? { ...item, bytes: copyBytes(item.bytes) } : item;
     this.#send({ type: 'item', id, item: kept });
   }
@@ -477,7 +477,7 @@ export class ServedClient implements ConnectionOwner, StreamSink, IncrementalTas
       outgoing,
       sizeOf,
       BATCH_LIMITS,
-      (batch) => writeServerFrame(batch, this.connection.allocate),
+      (batch) => this.connection.local?.responses.pack(batch) ?? writeServerFrame(batch, this.connection.allocate),
       (bytes) => this.connection.offer('server', 'service', bytes),
       (message, error) => {
         const failure = this.#toError(error);

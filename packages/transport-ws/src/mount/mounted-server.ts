@@ -5,8 +5,13 @@ import type { Server, Socket } from 'node:net';
 import type { UpgradeEvents, UpgradeSource } from '../upgrade-source.js';
 import { CertificateTrust } from './certificate-trust.js';
 import { divertUpgrades } from './divert-upgrades.js';
+import { hasMissedRenewal } from './renew-server.js';
 import { NEEDS_TCP } from './server-options.js';
 import { claimAmongWorkers } from './worker-claim.js';
+
+const NOT_RENEWED =
+  "the transport has a new certificate, but `server` keeps its own, as with a `pfx`: renew that by the server's " +
+  '`setSecureContext`';
 
 export interface Mount {
   readonly server: Server;
@@ -20,8 +25,9 @@ export class MountedServer implements UpgradeSource {
   readonly #advertise: string;
   readonly #context: ListenerContext;
   readonly #events: UpgradeEvents;
-  /** One for each open connection of the transport. */
+  /** One promise for each open connection of the transport, which resolves when the connection closes. */
   readonly #ends = new Set<Promise<unknown>>();
+  #tls: TlsOptions | undefined;
   #trust: CertificateTrust | undefined;
   #listenTimer: NodeJS.Timeout | undefined;
   #unmount: (() => void) | undefined;
@@ -34,11 +40,12 @@ export class MountedServer implements UpgradeSource {
     this.#advertise = advertise;
     this.#context = context;
     this.#events = events;
+    this.#tls = context.tls;
     this.#trust = context.tls && new CertificateTrust(context.tls);
   }
 
   /**
-   * Does not wait for the server: its user may listen only once the node has started.
+   * Mounts the transport without waiting for the server, whose user may listen only once the node has started.
    * @returns 0, since a mounted transport always advertises its address.
    * @throws {UnavailableError} if another worker of `node:cluster` serves that address.
    */
@@ -57,7 +64,7 @@ export class MountedServer implements UpgradeSource {
   }
 
   #onUpgrade(request: IncomingMessage, socket: Socket, head: Buffer): void {
-    // Its `close` event may have passed, and then nothing would release it.
+    // The socket's `close` event may have passed, and then nothing would release the socket.
     if (socket.destroyed) return;
     const ended = new Promise((resolve) => socket.once('close', resolve));
     this.#ends.add(ended);
@@ -75,6 +82,9 @@ export class MountedServer implements UpgradeSource {
 
   reload(tls: TlsOptions): void {
     this.#trust = new CertificateTrust(tls);
+    if (this.#tls !== undefined && hasMissedRenewal(this.#server, this.#tls, tls))
+      this.#context.onRefused(NOT_RENEWED, 'listener');
+    this.#tls = tls;
   }
 
   async close(): Promise<void> {

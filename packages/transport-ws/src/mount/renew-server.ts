@@ -25,6 +25,11 @@ const positionOf = (server: Server, tls: ClientTlsOptions): number =>
 /** For each server, the last options of a transport whose certificate it was seen to serve. */
 const servedOptions = new WeakMap<Server, ClientTlsOptions>();
 
+/** Whether the server has kept another certificate although that of the transport has changed. */
+export function hasMissedRenewal(server: Server, previous: ClientTlsOptions, next: ClientTlsOptions): boolean {
+  return !isSame(previous.cert, next.cert) && positionOf(server, next) < 0;
+}
+
 /** Records that the certificate of a transport's `tls` is the node's, if the server serves it. */
 export function trackCertificate(server: Server, tls: ClientTlsOptions): void {
   if (positionOf(server, tls) >= 0) servedOptions.set(server, tls);

@@ -28,7 +28,7 @@ export function checkServer(server: unknown, { listen, advertise, tls }: FrameTr
   throw new InvalidArgumentError(`a \`server\` that ${state} needs \`advertise\`: where others reach this node`);
 }
 
-/** Reports early what would refuse every peer. Security does not rest on this, but on `CertificateTrust`. */
+/** Reports early what would refuse every peer. Security does not depend on this check, but on `CertificateTrust`. */
 function tlsProblem(server: object, tls: TlsOptions | undefined): string | undefined {
   if (!(server instanceof TlsServer))
     return tls && '`tls` needs a `server` of node:https: this one neither encrypts nor sees certificates';

@@ -58,12 +58,13 @@ async function writer(): Promise<Write> {
   return write;
 }
 
-async function measure(write: Write, { bytes, concurrency, milliseconds }: Phase): Promise<PhaseResult> {
+async function measure(write: Write, phase: Phase): Promise<PhaseResult> {
+  const { bytes, concurrency, milliseconds, calls = Infinity } = phase;
   const latencies = new Latencies();
   const begun = performance.now();
   const lane = async (): Promise<void> => {
     const command = new Uint8Array(bytes);
-    for (let sent = performance.now(); sent - begun < milliseconds; ) {
+    for (let sent = performance.now(); sent - begun < milliseconds && latencies.count < calls; ) {
       await write(command);
       const ended = performance.now();
       latencies.record(ended - sent);

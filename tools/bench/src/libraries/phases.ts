@@ -6,6 +6,8 @@ export interface Phase {
   readonly bytes: number;
   readonly concurrency: number;
   readonly milliseconds: number;
+  /** Ends a warm-up of lol before its time. */
+  readonly calls?: number;
 }
 
 /** What a member prints after a phase, behind `RESULT`. */
@@ -19,27 +21,30 @@ export interface PhaseResult {
 export const RESULT = 'result ';
 
 const [SMALL, LARGE] = [256, 16 * 1024];
+/** V8 optimizes the code that runs once for each batch only after about so many batches. */
+const WARM_BATCHES = 20_000;
+/** The warm-up with single calls may take this many times as long as the other, which allows for a slow disk. */
+const SINGLE_CALLS_FACTOR = 10;
 
 /** `duration` and `warmup` are seconds. A library in Go needs no warm-up, and gets a short one. */
 export function phasesOf(duration: number, warmup: number, needsWarmup: boolean): Phase[] {
-  const warmUp = (concurrency: number): Phase => ({
+  const warmUp = (concurrency: number, seconds: number): Phase => ({
     bytes: SMALL,
     concurrency,
-    milliseconds: Math.max(100, Math.ceil(1_000 * (needsWarmup ? warmup : Math.min(warmup, 1)))),
+    milliseconds: Math.max(100, Math.ceil(1_000 * (needsWarmup ? seconds : Math.min(seconds, 1)))),
   });
   const measured = (bytes: number, concurrency: number, note = ''): Phase => ({
-    name: `${bytes === LARGE ? '16 KiB' : '256 B'}, ${concurrency}${note}`,
+    name: `${bytes === LARGE ? '16 KiB' : '256 B'}, ${concurrency} open${note}`,
     bytes,
     concurrency,
     milliseconds: Math.ceil(1_000 * duration),
   });
   return [
     measured(SMALL, 256, ', cold'),
-    warmUp(256),
+    warmUp(256, warmup),
     measured(SMALL, 256),
-    // V8 optimizes the code that runs once for each batch only after many batches.
-    warmUp(4),
-    ...[16, 1].map((concurrency) => measured(SMALL, concurrency)),
+    { ...warmUp(1, SINGLE_CALLS_FACTOR * warmup), calls: WARM_BATCHES },
+    ...[1, 16].map((concurrency) => measured(SMALL, concurrency)),
     ...[1, 16, 64, 256].map((concurrency) => measured(LARGE, concurrency)),
   ];
 }

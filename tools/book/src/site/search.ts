@@ -3,9 +3,12 @@ import type { DefaultTheme } from 'vitepress';
 
 /** Ranks chapters first, then sections, then the API. An error code leads to its definition. */
 const boostDocument = (url: string, term: string, section?: Record<string, unknown>): number => {
+  // A name such as `RaftApp` is no ordinary word, so a query with it asks for its entry.
+  const title = String(section?.['title']).trim();
+  const factor = /[a-z][A-Z]/.test(title) && title.toLowerCase() === term ? 8 : 1;
   // `lolraft/client` repeats names of `lolraft`, and would otherwise tie with it.
-  if (url.includes('/api/lolraft.html')) return 0.7;
-  if (url.includes('/api/')) return url.includes('/api/lolraft') ? 0.6 : 0.4;
+  if (url.includes('/api/lolraft.html')) return 0.7 * factor;
+  if (url.includes('/api/')) return (url.includes('/api/lolraft') ? 0.6 : 0.4) * factor;
   if (url.includes('/generated/errors') && term.includes('_')) return 4;
   const parents = section?.['titles'];
   return Array.isArray(parents) && parents.length === 0 ? 2 : 1;

@@ -100,11 +100,17 @@ export class ShardedStore implements AsyncDisposable {
 
   /**
    * Checks that each group serves exactly its ranges in the map. No move may be in progress.
-   * @throws if one does not.
+   * @throws if one does not, or has not responded after `bound` milliseconds.
    */
-  async checkAll(): Promise<void> {
-    const map = await this.map();
-    checkMatchesMap(map, await this.#queryOwnership(map));
+  async checkAll(bound: number): Promise<void> {
+    const map = await this.waitUntilStable(1, bound);
+    let reports: OwnershipReport[] = [];
+    const allRespond = async (): Promise<boolean> => {
+      reports = await this.#queryOwnership(map);
+      return shardsOf(map, ALL).every((shard) => reports.some(({ group }) => group === shard.group));
+    };
+    await until(allRespond, 'each shard reports its ranges', bound);
+    checkMatchesMap(map, reports);
   }
 
   /** Queries the ranges of all groups, skipping those that do not respond. */

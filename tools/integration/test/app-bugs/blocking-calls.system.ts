@@ -26,21 +26,11 @@ async function expectOneNode(
 describe('a call that blocks its node', function () {
   this.timeout(300_000);
 
-  it('is refused by the others, as a command, query, watch, timer and cron job, and shows in the status', async () => {
+  it('is refused by the others, as a command, query, timer and cron job, and shows in the status', async () => {
     await using service = await startService('blocking', IDS, { scheme: 'wss', role: 'write' });
     const { client } = service;
     await expectOneNode(service, 'command', (file) => failure(client.commands.block(file)));
     await expectOneNode(service, 'query', (file) => failure(client.queries.blockQuery(file)));
-    const watched = path.join(service.cluster.folder, 'watch');
-    const watch = client.watch.blockQuery(watched);
-    const first = watch.next();
-    await until(() => runsOf(service, watched) > 0, service.output);
-    await until(() => service.output().match(/blockQuery has blocked n\d, so this/g)?.length === 4, service.output);
-    expect(await failure(client.queries.blockQuery(watched))).to.include('FUNCTION_SUSPENDED');
-    expect(runsOf(service, watched)).to.equal(1);
-    writeFileSync(watched, '');
-    expect((await first).value, 'the watch has waited').to.equal('released');
-    await watch.return?.(undefined);
     await expectOneNode(service, 'timer', async (file) => {
       await client.commands.blockLater(file);
       const isRefused = async () => (await client.tasks()).tasks.some((task) => task.error === 'FUNCTION_SUSPENDED');
@@ -56,6 +46,23 @@ describe('a call that blocks its node', function () {
     expect(await client.failures()).to.deep.equal([]);
     const { problems } = await client.client.status();
     expect(JSON.stringify(problems)).to.include('calls often block a node (command block)');
+  });
+
+  it('is refused by the others as a watch, which waits for the end of the refusal', async () => {
+    await using service = await startService('blocking', IDS, { scheme: 'wss', role: 'write' });
+    const { client } = service;
+    const file = path.join(service.cluster.folder, 'watch');
+    const watch = client.watch.blockQuery(file);
+    const first = watch.next();
+    const notices = () => [...service.output().matchAll(/blockQuery has blocked (n\d), so this/g)];
+    await until(() => notices().length === 2, service.output);
+    // The watch's own run would exceed its limit, and that error would end the watch if the client still awaited it.
+    await service.cluster.kill(notices()[0]![1]!);
+    expect(await failure(client.queries.blockQuery(file))).to.include('FUNCTION_SUSPENDED');
+    expect(runsOf(service, file)).to.equal(1);
+    writeFileSync(file, '');
+    expect([(await first).value, runsOf(service, file)]).to.deep.equal(['released', 2]);
+    await watch.return?.(undefined);
   });
 
   it('is refused by the others if the encoding of its rows or of its result blocks', async () => {

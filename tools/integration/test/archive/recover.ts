@@ -74,8 +74,11 @@ export function testRecovery({ hasShards }: { readonly hasShards: boolean }): vo
     expect(existsSync(cluster.path('refused'))).to.equal(false);
   }).timeout(TIMEOUT);
 
-  it('says that it cannot read the archive, and goes on', async () => {
-    expect(await offline('unread', '--archive', cluster.path('n1', 'cluster-name'))).to.match(/^0 .*cannot be read/s);
+  it('goes on without an archive that it cannot read only with consent', async () => {
+    const unread = (...flags: string[]) => offline('unread', '--archive', cluster.path('n1', 'cluster-name'), ...flags);
+    expect(await unread()).to.match(/^[1-9] .*cannot be read.*--drop-archived/s);
+    expect(existsSync(cluster.path('unread'))).to.equal(false);
+    expect(await unread('--drop-archived')).to.match(/^0 .*cannot be read/s);
   }).timeout(TIMEOUT);
 
   it('makes a directory with consent, whose history names its parent', async () => {

@@ -65,6 +65,8 @@ describe('the status page in a browser', function () {
       '4000',
       '--election-timeout-max',
       '6000',
+      '--http-members',
+      nodes.ids.map((id) => `${id}=${nodes.url(id, '').replace('//', '//user:secret@')}`).join(),
     ];
     await nodes.serve('kvs', flags);
     const leader = /Leader<\/dt><dd>(\w+)/.exec(await serves(nodes.url('n1'), HEALTHY))?.[1] ?? '';
@@ -95,6 +97,9 @@ describe('the status page in a browser', function () {
     await nodes.kill(viewer);
     expect(await shows(page, /No connection to/)).not.to.contain('Healthy');
     expect(await page.title()).to.equal(`No connection | ${viewer} | lol`);
+    const links = page.getByRole('alert').getByRole('link');
+    expect(await links.allInnerTexts()).to.have.members([leader, victim]);
+    expect(await links.getByText(leader).getAttribute('href')).to.equal(nodes.url(leader));
     await nodes.serve('kvs', flags, [viewer]);
     await shows(page, /Healthy/);
     await page.close();

@@ -15,9 +15,9 @@ export const QUIET = { endOnSignals: false, timeout: 60_000, log: () => undefine
 const KEY_TTL = 1_000;
 export const SHORT_SESSIONS = { 'group.sessionTtl': 6_000 };
 
-export function compact(address: string): Promise<{ ok: boolean; stdout: string }> {
+export function compact(address: string, ...flags: string[]): Promise<{ ok: boolean; stdout: string }> {
   return new Promise((resolve) => {
-    execFile(process.execPath, [RAFTCTL, 'compact', '--endpoints', address], (error, stdout, stderr) =>
+    execFile(process.execPath, [RAFTCTL, 'compact', '--endpoints', address, ...flags], (error, stdout, stderr) =>
       resolve({ ok: error === null, stdout: stdout + stderr }),
     );
   });

@@ -76,7 +76,7 @@ class PlaygroundEngine implements Engine {
   }
 
   link(): Promise<string> {
-    return this.#enqueue(() => formatLink(linkOf(this.#session, this.#now), this.#now));
+    return this.#enqueue(() => formatLink(linkOf(this.#session), this.#now));
   }
 
   get #session(): Session {

@@ -27,10 +27,10 @@ export function startOf(session: Session): number {
   return (session.mode === 'scene' ? session.scene.steps[0]?.at : undefined) ?? session.run.timeline.start;
 }
 
-export function linkOf(session: Session, now: number): Link {
+export function linkOf(session: Session): Link {
   if (session.mode === 'replay') return session.link;
   if (session.mode === 'scene') return { mode: 'scene', id: session.scene.id };
-  return { mode: 'free', seed: session.run.seed, actions: session.run.actions.filter(({ at }) => at <= now) };
+  return { mode: 'free', seed: session.run.seed, actions: session.run.actions };
 }
 
 export function frameOf(session: Session, now: number): Frame {

@@ -96,6 +96,14 @@ describe('a free run of the playground', function () {
     expect(await engine.link()).to.equal('seed=1&do=400_read&at=600');
   });
 
+  it('keeps later actions in the link of an earlier moment', async () => {
+    const killed = await perform(engine, { type: 'kill', node: 'n2' }, 100);
+    await engine.seek(400);
+    const reloaded = createEngine();
+    expect(nodeOf(await reloaded.open(await engine.link()), 'n2').status).to.equal('running');
+    expect(await reloaded.advance(200)).to.deep.equal(killed);
+  });
+
   it('steps in both directions, in the order of the calls', async () => {
     const [first, second, back] = await Promise.all([engine.step(1), engine.step(1), engine.step(-1)]);
     expect(second.now).to.be.above(first.now);

@@ -31,7 +31,10 @@ export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault:
   });
 }
 
-/** The largest transaction has about a third as many fields. A million empty ones would block the node for 0.5 s. */
+/**
+ * Limits the fields of a request, since a million empty ones would block the node for 0.5 s. The largest transaction
+ * has about a third of the limit.
+ */
 const REQUEST_LIMITS = { maxFields: 50_000 };
 
 /** @throws {ProtocolError} */

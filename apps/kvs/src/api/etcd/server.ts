@@ -39,7 +39,7 @@ export interface EtcdServerOptions {
   readonly watches: WatchService;
   /** Returns a lessor that calls with this token. */
   readonly lessor: (credential?: string) => Lessor;
-  /** `host:port` or a port; a URL with both is fine too. */
+  /** The address to listen on: `host:port`, a port, or a URL with host and port. */
   readonly listen: string;
   /** Where clients reach the members, if that is known. */
   readonly members: ReadonlyMap<string, string>;
@@ -83,7 +83,7 @@ export class EtcdServer implements AsyncDisposable {
     this.#ended = ended;
   }
 
-  /** @throws {InvalidArgumentError | UnavailableError} if it cannot listen there. */
+  /** @throws {InvalidArgumentError | UnavailableError} if the server cannot listen on `listen`. */
   static async start({
     host,
     state,
@@ -173,7 +173,7 @@ export class EtcdServer implements AsyncDisposable {
     return this.#http.url;
   }
 
-  /** Gives calls in progress a short grace period. */
+  /** Closes the server, and gives calls in progress a short grace period. */
   async close(): Promise<void> {
     this.#grpc.close(CLOSE_MS);
     this.#webSockets.close();
@@ -194,7 +194,7 @@ function httpTls({ cert, key, ca, require }: TlsOptions): HttpTls {
   return { cert, key, ...(ca === undefined ? undefined : { ca, ...clientAuth }) };
 }
 
-/** Only a warning, because a single node works with any certificate. */
+/** Warns if the certificate does not name this node. It is no error, since a single node works with any certificate. */
 function warnIfNotNodeCertificate({ id, clusterId }: RaftHost, security: AppSecurity): void {
   const [own] = certificatesIn(security.tls?.cert);
   const name = nodeNameOf(security.tls, clusterId).of(id);

@@ -13,7 +13,7 @@ export function rangeAt(cursor: string): RangeRequest {
     const query = decodeQuery(new Uint8Array(Buffer.from(cursor, 'base64url')));
     if (query.type === 'range') return query;
   } catch {
-    // Reported below, in the terms of this API.
+    // A cursor that cannot be decoded is reported below, in the terms of this API.
   }
   throw new InvalidArgumentError('next is not a cursor from an earlier page');
 }

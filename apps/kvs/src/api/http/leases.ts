@@ -4,7 +4,7 @@ import { InvalidArgumentError } from '@lolraft/raft-core';
 import { type HttpResponse, json } from '@lolraft/node';
 import type { RouteContext } from './route-context.js';
 
-/** `POST /v1/leases?ttl=30s` */
+/** `POST /v1/leases?ttl=30s`: grants a lease. */
 export async function grant({ store, query }: RouteContext): Promise<HttpResponse> {
   const ttl = query.required('ttl', ttlOf(query.text('ttl')));
   const chosen = query.number('id');
@@ -17,7 +17,7 @@ function ttlOf(text: string | undefined): number | undefined {
   return text === undefined ? undefined : milliseconds(text, 'ttl');
 }
 
-/** `PUT /v1/leases/:lease`: renews it. */
+/** `PUT /v1/leases/:lease`: renews the lease. */
 export async function renew({ store, query, request }: RouteContext): Promise<HttpResponse> {
   query.end();
   const lease = leaseOf(request.parameters['lease']);
@@ -26,13 +26,13 @@ export async function renew({ store, query, request }: RouteContext): Promise<Ht
   return json(200, { lease, ttl });
 }
 
-/** `DELETE /v1/leases/:lease`: ends it, and deletes its keys. */
+/** `DELETE /v1/leases/:lease`: ends the lease, and deletes its keys. */
 export async function revoke({ store, query, request }: RouteContext): Promise<HttpResponse> {
   query.end();
   return json(200, await store.revokeLease(leaseOf(request.parameters['lease'])));
 }
 
-/** `GET /v1/leases/:lease`: with the time that is left, and its first keys. */
+/** `GET /v1/leases/:lease`: describes the lease, with the time that is left and its first keys. */
 export async function describe({ store, query, request, respond }: RouteContext): Promise<HttpResponse> {
   query.end();
   const id = leaseOf(request.parameters['lease']);
@@ -43,7 +43,7 @@ export async function describe({ store, query, request, respond }: RouteContext)
   return respond.json(200, { lease: id, ttl: time.ttl, left: time.left, count: lease.keys, keys, more });
 }
 
-/** `GET /v1/leases`, in the order of ids. `after` takes the last id of the previous page. */
+/** `GET /v1/leases`: lists leases in the order of ids. `after` takes the last id of the previous page. */
 export async function list({ store, query, respond }: RouteContext): Promise<HttpResponse> {
   const [after = 0, limit = 0] = [query.number('after'), query.number('limit')];
   query.end();

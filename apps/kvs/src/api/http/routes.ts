@@ -48,7 +48,7 @@ type Handler = (context: RouteContext) => Promise<HttpResponse>;
 /** The timeout of a route, including the time to forward the request to the leader. */
 const ROUTE_MS = 3 * CALL_MS;
 const LEVELS = ['linearizable', 'lease', 'local'] as const;
-/** `Responses` encodes bytes while it sends them. */
+/** Leaves bytes unchanged, since `Responses` encodes them while it sends them. */
 const asBytes = (bytes: Uint8Array): Uint8Array => bytes;
 
 /** The store as JSON over HTTP, for curl and for programs without a client: see docs/reference/kvs.md. */
@@ -195,7 +195,7 @@ function remove(context: RouteContext): Promise<HttpResponse> {
   );
 }
 
-/** With `ifRevision`, the write needs that to be the key's last revision; 0 means that the key must not exist. */
+/** Writes one key. An `ifRevision` must be the key's last revision; 0 means that the key must not exist. */
 async function changeKey(
   { store, query, request, respond }: RouteContext,
   operation: Operation,

@@ -73,7 +73,7 @@ class ShardStore extends LocalStore implements HttpStore {
     return { number, group: { ...home, write } };
   }
 
-  /** The session belongs to the group that has the key now. Its id includes the group, so any node can find it. */
+  /** Opens a session in the group that has the key now. Its id includes the group, so any node can find it. */
   async openSession(key: string | undefined): Promise<OpenedSession> {
     if (key === undefined)
       throw new NotOnShardsError(
@@ -107,7 +107,7 @@ class ShardStore extends LocalStore implements HttpStore {
     );
   }
 
-  /** Continues into the following shards until the page is full. */
+  /** Reads a page of a range, and continues into the following shards until the page is full. */
   async page(range: RangeRequest, level: ReadLevel['type'] = 'linearizable'): Promise<ListedPage> {
     const { calls } = this.#client;
     const options = { signal: this.#signal, timeout: CALL_MS, level };
@@ -149,7 +149,7 @@ class ShardStore extends LocalStore implements HttpStore {
 /** The group of a session, and its number there. @throws {InvalidArgumentError} */
 function homeOf(session: string): { readonly number: number; readonly group: string } {
   const [number = '', group = ''] = session.split('.');
-  // No other group has keys.
+  // Only the default group and the groups of later shards have keys.
   if (group !== DEFAULT_GROUP && !isLaterGroup(group))
     throw new InvalidArgumentError(`a session id must be NUMBER.SHARD, not ${JSON.stringify(session)}`);
   return { number: parseSessionNumber(number), group };

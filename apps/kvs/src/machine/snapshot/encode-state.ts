@@ -115,7 +115,7 @@ function writeRecords(
   return found;
 }
 
-/** The same for changes, by their numbers. */
+/** Like `writeRecords`, but for the changes of the history, by their numbers. */
 function writeChanges(items: ItemWriter, format: RecordFormat, history: History, first: number): number {
   for (let number = first; ; number++) {
     const change = history.logged(number);

@@ -145,7 +145,7 @@ function* perform(
   }
 }
 
-/** A native id names one lease for as long as the history can show an alias of it. @throws {Refusal} */
+/** Grants a lease. A native id names one lease for as long as the history can show an alias of it. @throws {Refusal} */
 function* grant(store: Store, request: LeaseGrantRequest, position: EntryPosition, budget: WorkBudget): Stepwise<void> {
   const { id, ttl } = request;
   const { leases } = store;
@@ -164,8 +164,8 @@ function* grant(store: Store, request: LeaseGrantRequest, position: EntryPositio
 }
 
 /**
- * An expiry from another leader term does nothing: the leases may have been renewed since. The epoch protects a new
- * lease that has reused the id of an ended one.
+ * Ends expired leases. An expiry from another leader term does nothing: the leases may have been renewed since. The
+ * epoch protects a new lease that has reused the id of an ended one.
  */
 function* expire(
   store: Store,
@@ -223,7 +223,7 @@ function* transaction(
   }
 }
 
-/** The token is recorded only if the change succeeds. */
+/** Applies a change unless its guard's token is stale. The token is recorded only if the change succeeds. */
 function* guarded(
   store: Store,
   { guard, change }: GuardedRequest,

@@ -28,7 +28,7 @@ export const LONG_REVISIONS = 1e14;
 /** The short number at `EARLIEST_DATE`. It is above the revisions of an imported etcd, which may be years older. */
 const FIRST_SHORT = 4e12;
 const SHORT_PER_MS = 35;
-/** At 35,000 writes a second, it lasts for about a year. */
+/** The revisions that a store skips if it has reached the command's number: about a year of 35,000 writes a second. */
 const GAP = 2 ** 40;
 
 /**
@@ -41,7 +41,7 @@ export function newRevisionsCommand(now: number, length: 'short' | 'long'): Rest
   return { payload: encodeTimeCommand(MARK, number), clusterVersion: CLUSTER_VERSION };
 }
 
-/** The number of such a command; undefined for every other command. */
+/** The number in a command from `newRevisionsCommand`; undefined for every other command. */
 export function readNewRevisions(payload: Uint8Array): number | undefined {
   return readTimeCommand(MARK, payload);
 }

@@ -34,9 +34,9 @@ export interface StoreContents {
   readonly retention: Retention;
   /** The newest token of each guard. Default: none. */
   readonly guards?: Tree<string, number>;
-  /** Default: none. */
+  /** The granted leases. Default: none. */
   readonly leases?: Leases;
-  /** Default: none. */
+  /** etcd's users and roles. Default: none. */
   readonly users?: Users;
   /** See `Store.moveRevision`. Default: 0. */
   readonly moveRevision?: number;
@@ -70,7 +70,7 @@ export class Store {
   #retention: Retention;
   readonly #guards: Tree<string, number>;
   readonly #leases: Leases;
-  /** Replaced on each change, so clones of the store can share it. */
+  /** The users and roles. Each change replaces the object, so clones of the store can share it. */
   #users: Users;
   #moveRevision: number;
   #isHomeOf: LeaseHomes | undefined;
@@ -243,12 +243,12 @@ export class Store {
     return this.#retention;
   }
 
-  /** Read-only. */
+  /** The newest token of each guard; read-only. */
   get guards(): Tree<string, number> {
     return this.#guards;
   }
 
-  /** 0 if the guard has seen no token. */
+  /** The newest token that a guard has seen; 0 if it has seen none. */
   newestToken(guard: string): number {
     return this.#guards.get(guard) ?? 0;
   }
@@ -257,7 +257,7 @@ export class Store {
     this.#guards.set(guard, token);
   }
 
-  /** Read-only. */
+  /** The granted leases; read-only. */
   get leases(): Leases {
     return this.#leases;
   }
@@ -299,7 +299,7 @@ export class Store {
     return this.#live.size * KEY_BYTES + this.#bytes + this.#history.bytes + this.#leases.memoryBytes;
   }
 
-  /** Valid until the store changes. */
+  /** The current version of a key. It is valid until the store changes. */
   get(key: Key): Version | undefined {
     return this.#live.get(keyBytes(key));
   }
@@ -422,7 +422,7 @@ export class Store {
   }
 
   /**
-   * From now on, a lease and its keys may be in different shards. So ending a lease deletes no keys, and a put checks
+   * Lets a lease and its keys be in different shards from now on. So ending a lease deletes no keys, and a put checks
    * only the leases that this shard owns.
    */
   divideLeases(isHomeOf: LeaseHomes): void {

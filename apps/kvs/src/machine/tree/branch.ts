@@ -8,7 +8,7 @@ export type Node = Page | Branch;
 
 /** An inner node of the B+ tree. */
 export class Branch {
-  /** The tree that may change it; see `VersionTree`. */
+  /** The tree that may change this branch; see `VersionTree`. */
   readonly owner: object;
   readonly children: Node[];
   /** The number of versions below each child. */
@@ -47,13 +47,13 @@ export class Branch {
     return this.#bounds.at(index - 1).keyBytes;
   }
 
-  /** A copy shares the separators until it changes them. */
+  /** The separators, for writing. A copy of a branch shares them until it changes them. */
   get #ownBounds(): Page {
     if (this.#bounds.owner !== this.owner) this.#bounds = this.#bounds.copy(this.owner);
     return this.#bounds;
   }
 
-  /** @param index Must not be 0. @returns false if the branch is full, and must be split. */
+  /** Inserts a child. @param index Must not be 0. @returns false if the branch is full, and must be split. */
   insert(index: number, bound: Uint8Array, child: Node): boolean {
     if (this.children.length >= MAX_CHILDREN || !this.#ownBounds.insert(index - 1, encodeKey(bound))) return false;
     this.children.splice(index, 0, child);
@@ -62,7 +62,7 @@ export class Branch {
     return true;
   }
 
-  /** The branch must have at least two children. */
+  /** Removes a child. The branch must have at least two children. */
   remove(index: number): void {
     this.#ownBounds.remove(Math.max(0, index - 1));
     this.children.splice(index, 1);
@@ -80,12 +80,12 @@ export class Branch {
     return { right, bound };
   }
 
-  /** Whether it has so few children that it should be joined with another branch. */
+  /** Whether this branch has so few children that it should be joined with another branch. */
   get isSparse(): boolean {
     return 4 * this.children.length < MAX_CHILDREN;
   }
 
-  /** Whether the two fit into one. */
+  /** Whether this branch and its right sibling fit into one. */
   canJoin(right: Branch, bound: Uint8Array): boolean {
     return (
       4 * (this.children.length + right.children.length) <= 3 * MAX_CHILDREN &&

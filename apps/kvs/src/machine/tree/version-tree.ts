@@ -42,7 +42,7 @@ export class VersionTree {
     return this.#root.size;
   }
 
-  /** Valid until the tree changes. */
+  /** The version of a key. It is valid until the tree changes. */
   get(key: Uint8Array): Version | undefined {
     let node = this.#root;
     while (node instanceof Branch) node = node.children[node.indexOf(key)] as Node;

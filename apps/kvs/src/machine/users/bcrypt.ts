@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 
 /**
- * Each step doubles the time of a check. etcd's default, 10, takes about 0.1 s.
+ * Each step of the bcrypt cost doubles the time of a check. etcd's default, 10, takes about 0.1 s.
  * @limit Cost of the bcrypt hash of a password that is imported from etcd.
  */
 export const MAX_BCRYPT_COST = 14;

@@ -2,13 +2,13 @@ import { randomBytes, scrypt, type ScryptOptions, timingSafeEqual } from 'node:c
 import { OverloadedError } from '@lolraft/raft-core';
 import { hashBcrypt, isBcrypt, matchesBcrypt } from './bcrypt.js';
 
-/** A hash takes about 50 ms and 16 MiB. */
+/** The parameters of scrypt. A hash takes about 50 ms and 16 MiB. */
 const COST = { N: 2 ** 14, r: 8, p: 1 } as const;
 const SALT_BYTES = 16;
 const HASH_BYTES = 32;
-/** Hashing shares the thread pool with disk I/O. */
+/** The limit of concurrent hashes, since hashing shares the thread pool with disk I/O. */
 const MAX_RUNNING = 2;
-/** About five seconds of work. A longer queue suggests password guessing. */
+/** The limit of queued hashes: about five seconds of work. A longer queue suggests password guessing. */
 const MAX_WAITING = 200;
 
 /** The fields of a hash before its bcrypt part, which itself begins with the separator. */

@@ -13,7 +13,7 @@ export interface Permission {
 
 /** Ranges of keys as one set of keys. */
 export class KeySet {
-  /** Sorted, and neither overlapping nor adjacent. */
+  /** The ranges of the set: sorted, and neither overlapping nor adjacent. */
   readonly #ranges: readonly Bounds[];
 
   constructor(permissions: readonly Permission[]) {

@@ -115,8 +115,8 @@ export function* serveQuery(store: Store, decoded: DecodedRequest<Query>, budget
 }
 
 /**
- * Uses Node's buffer pool: the response is short-lived. Without it, a loop of one-key `KvsApp.query` calls takes 1.2
- * times the CPU time.
+ * Encodes a response into Node's buffer pool, since it is short-lived. Without the pool, a loop of one-key
+ * `KvsApp.query` calls takes 1.2 times the CPU time.
  */
 function encodePooled(response: Response): Uint8Array {
   return lendResponse(response, (bytes) => Buffer.from(bytes));

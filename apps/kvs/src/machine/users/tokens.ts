@@ -34,7 +34,7 @@ export class Tokens {
     this.#now = now;
   }
 
-  /** The user must exist. */
+  /** Creates a token for a user, which must exist. */
   issue(user: string): string {
     const users = this.#users();
     const head = [user, users.users.get(user)?.since, this.#now(), randomBytes(8).toString('hex')];
@@ -70,7 +70,7 @@ function sign(text: string, secret: string): Buffer {
   return createHmac('sha256', secret).update(`token ${text}`).digest();
 }
 
-/** Undefined unless the token is signed with this secret. */
+/** Decodes a token. Returns undefined unless it is signed with this secret. */
 function read(token: string, secret: string): TokenInfo | undefined {
   const [text = '', signature = ''] = token.split('.');
   const [actual, expected] = [Buffer.from(signature, 'base64url'), sign(text, secret)];

@@ -20,7 +20,7 @@ export interface User {
   readonly password: Password;
   /** The revision at which the password was set. Tokens for an earlier password are invalid. */
   readonly since: number;
-  /** Sorted. */
+  /** The names of the user's roles, sorted. */
   readonly roles: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export type Role = readonly Permission[];
 
 export interface UsersContents {
   readonly revision: number;
-  /** Undefined while users are disabled. */
+  /** The secret that signs tokens and seals. Undefined while users are disabled. */
   readonly secret: string | undefined;
   readonly roles: Tree<string, Role>;
   readonly users: Tree<string, User>;
@@ -81,12 +81,12 @@ export class Users {
     return new Users({ revision, secret, roles: this.#roles.clone(), users: this.#users.clone() });
   }
 
-  /** Each change that clients can see raises it by one; 1: nothing was ever changed. */
+  /** The revision of users and roles. Each change that clients can see raises it by one; 1: nothing has changed yet. */
   get revision(): number {
     return this.#revision;
   }
 
-  /** Undefined while users are disabled. It must never be exposed. */
+  /** The secret that signs tokens and seals; undefined while users are disabled. It must never be exposed. */
   get secret(): string | undefined {
     return this.#secret;
   }
@@ -95,7 +95,7 @@ export class Users {
     return this.#secret !== undefined;
   }
 
-  /** Read-only, as is `roles`. */
+  /** The users by name. The tree is read-only, as is `roles`. */
   get users(): Tree<string, User> {
     return this.#users;
   }
@@ -108,7 +108,7 @@ export class Users {
     return user === NODE || this.#users.get(user)?.roles.includes(ROOT) === true;
   }
 
-  /** Whether a user may do this with every key of the range. */
+  /** Whether a user has this kind of access to every key of the range. */
   permits(user: string, access: Access, bounds: Bounds): boolean {
     return this.isRoot(user) || this.#keysOf(user)[access].covers(bounds);
   }

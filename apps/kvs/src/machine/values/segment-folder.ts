@@ -49,7 +49,7 @@ export class SegmentFolder implements SegmentOwner {
   readonly #segments = new Set<Segment>();
   /** The segments that the state no longer uses, each with the number of the last pin that may read it. */
   readonly #retired = new Map<Segment, number>();
-  /** In ascending order. */
+  /** The numbers of the current pins, in ascending order. */
   readonly #pins = new Set<number>();
   #lastPin = 0;
   /** Each listener, with the number of the last pin that it waits for. */
@@ -120,7 +120,7 @@ export class SegmentFolder implements SegmentOwner {
     if (segments.length === 0) return;
     // An installed snapshot can delete the segments of a checkpoint that it has aborted.
     const unpin = this.pin();
-    // The pin must also cover those that commands have retired since the checkpoint began.
+    // The pin must also cover the segments that commands have retired since the checkpoint began.
     for (const segment of segments) if (this.#retired.has(segment)) this.#retired.set(segment, this.#lastPin);
     try {
       for (const segment of segments) if (!segment.isSynced) await this.#withDescriptor(() => segment.sync());
@@ -131,7 +131,7 @@ export class SegmentFolder implements SegmentOwner {
     }
   }
 
-  /** A failed sync stops the group, and a burst of connections must not cause that. */
+  /** Retries `work` while descriptors are lacking: a burst of connections must not fail a sync and stop the group. */
   async #withDescriptor(work: () => Promise<void>): Promise<void> {
     for (;;) {
       try {
@@ -174,13 +174,13 @@ export class SegmentFolder implements SegmentOwner {
     for (const segment of segments) this.#checkpointed.add(segment);
   }
 
-  /** The base of the log needs these segments, and earlier checkpoints cannot be opened any more. */
+  /** Keeps only the segments that the base of the log needs, since earlier checkpoints cannot be opened any more. */
   keepOnly(segments: readonly Segment[]): void {
     this.#checkpointed = new Set(segments);
     this.#deleteUnneeded();
   }
 
-  /** The state no longer uses these segments. */
+  /** Retires segments that the state no longer uses. Each is deleted once no checkpoint or view needs it. */
   retire(segments: Iterable<Segment>): void {
     for (const segment of segments) this.#retired.set(segment, this.#lastPin);
     this.#deleteUnneeded();

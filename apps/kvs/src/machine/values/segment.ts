@@ -33,7 +33,7 @@ export interface SegmentOwner {
 export class Segment {
   /** Names the segment within this process, so that a reference needs no object. */
   readonly handle = ++lastHandle;
-  /** Hexadecimal. It is random, so a file of another replica is never taken for this one. */
+  /** The hexadecimal id in the file name. It is random, so a file of another replica is never taken for this one. */
   readonly id: string;
   readonly path: string;
   /** The bytes that the current state refers to. */
@@ -153,7 +153,7 @@ export class Segment {
     }
   }
 
-  /** Freeing the blocks of a large file takes long, so it is asynchronous. */
+  /** Deletes the file asynchronously, since freeing the blocks of a large file takes long. */
   async delete(): Promise<void> {
     segments.delete(this.handle);
     closeDescriptor(this);

@@ -51,7 +51,7 @@ export class StateFiles implements DurableState {
   readonly #state: StateHolder;
   /** The segments of the last checkpoint that was begun. */
   #begun: readonly Segment[] = [];
-  /** Each resolves when its checkpoint is released. */
+  /** A promise for each open checkpoint, which resolves when the checkpoint is released. */
   readonly #openCheckpoints = new Set<Promise<void>>();
   #rewriting: Promise<void> | undefined;
   /** Whether the last rewrite has left out segments, because the disk had no space for their values. */
@@ -137,7 +137,7 @@ export class StateFiles implements DurableState {
     this.#considerRewrite();
   }
 
-  /** Call it when a snapshot of the state begins. */
+  /** Resets the peak size of the state. Call it when a snapshot of the state begins. */
   saved(): void {
     this.#peakBytes = this.#state.current().memoryBytes;
   }
@@ -151,7 +151,10 @@ export class StateFiles implements DurableState {
     return gain >= Math.max(bytes, CHECKPOINT_SEGMENTS * this.#folder.segmentBytes);
   }
 
-  /** A group reads `wantsCheckpoint` only if it has new entries, but a rewrite may end after the last checkpoint. */
+  /**
+   * Sets how to request a checkpoint. A group reads `wantsCheckpoint` only if it has new entries, but a rewrite may end
+   * after the last checkpoint.
+   */
   requestCheckpointsBy(request: () => Promise<unknown>): void {
     this.#requestCheckpoint = request;
   }
@@ -160,7 +163,7 @@ export class StateFiles implements DurableState {
     return this.#lacksSpace && this.#folder.obsoleteBytes >= CHECKPOINT_SEGMENTS * this.#folder.segmentBytes;
   }
 
-  /** Call it after the state has changed. */
+  /** Tracks the peak size, and starts a rewrite if one is due. Call it after the state has changed. */
   changed(): void {
     reserveDescriptor();
     this.#peakBytes = Math.max(this.#peakBytes, this.#state.current().memoryBytes);
@@ -207,7 +210,7 @@ export class StateFiles implements DurableState {
     this.#folder.afterPins(listener);
   }
 
-  /** Resolves when the deletions that have begun have ended. */
+  /** The disk space that the segments use. It resolves when the deletions that have begun have ended. */
   async diskUse(): Promise<Pick<SegmentFolder, 'bytes' | 'obsoleteBytes' | 'pinnedBytes'>> {
     const { bytes, obsoleteBytes, pinnedBytes } = this.#folder;
     await this.#folder.whenDeleted();
@@ -276,14 +279,17 @@ export class StateFiles implements DurableState {
     return this.#rewriting;
   }
 
-  /** A rewrite copies in key order. If it ended at a full disk, it would keep all its segments and the copies too. */
+  /**
+   * Rewrites only the segments whose values fit on the disk. A rewrite copies in key order, so if it ended at a full
+   * disk, it would keep all its segments and the copies too.
+   */
   async #rewriteFitting(sparse: readonly Segment[], isRequested: boolean): Promise<void> {
     const values = this.#values;
     if (values === undefined || sparse.length === 0) return;
     values.tidy();
     await this.#folder.whenDeleted();
     if (!this.#folder.isOpen) return;
-    // The other half is for the writes that arrive meanwhile.
+    // Half of the spare space is left for the writes that arrive meanwhile.
     const { selected, bytes } = selectFitting(sparse, this.#folder.spareBytes(isRequested) / 2 - plannedBytes);
     this.#lacksSpace = selected.size < sparse.length;
     if (bytes === 0) return;

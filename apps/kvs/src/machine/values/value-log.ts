@@ -90,7 +90,7 @@ export class ValueLog {
     return true;
   }
 
-  /** The state has dropped this version. */
+  /** Stops counting the reference of a version that the state has dropped. */
   release(version: Version): void {
     if (!version.isReference) return;
     const { valueLength } = version;

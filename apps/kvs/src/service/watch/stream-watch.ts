@@ -40,7 +40,7 @@ export class StreamWatch implements WatchSink {
   readonly #stream: EventStream;
   readonly #hasPrevious: boolean;
   readonly #begin: WatchBegin;
-  /** Undefined until this shard has the keys. */
+  /** The watch in the hub. Undefined until this shard has the keys. */
   #watch: Watch | undefined;
   #position: Position;
   #credit: number;

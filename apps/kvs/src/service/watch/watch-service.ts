@@ -35,9 +35,9 @@ const MAX_BYTES = 128 * 1024 * 1024;
 export interface GroupStream {
   /** Set when the node loses or regains contact with a leader. Short losses are not reported. */
   set hasLeader(hasLeader: boolean);
-  /** The group does not run here any more, or its replica waits for a repair. */
+  /** Ends the stream, because the group does not run here any more, or its replica waits for a repair. */
   fail(error: Error): void;
-  /** Only for a store with shards; see `WatchStream`. */
+  /** Checks the coverage of the watches again. Only a store with shards needs it; see `WatchStream`. */
   checkCoverage?(hasSameRanges: boolean): void;
 }
 
@@ -50,7 +50,7 @@ export interface ShardWatchDeps {
 
 interface Subscription {
   readonly hub: WatchHub;
-  /** The value at the time of the join. */
+  /** Whether the node had contact with a leader when the stream joined. */
   readonly hasLeader: boolean;
   /** The group's minimum election timeout (milliseconds). */
   readonly electionTimeout: number;
@@ -70,7 +70,7 @@ interface WatchedGroup {
   readonly hub: WatchHub;
   readonly probe: Uint8Array | undefined;
   readonly streams: Set<GroupStream>;
-  /** Set while the group has streams. */
+  /** Tracks the contact with a leader while the group has streams. */
   contact: LeaderContact | undefined;
 }
 
@@ -120,7 +120,7 @@ export class WatchService {
     return { onChange: () => hub.changed(), onCompaction: () => hub.compacting() };
   }
 
-  /** The same for a shard. */
+  /** Like `add`, but for a shard. */
   addShard(
     id: GroupId,
     store: () => Store,
@@ -147,7 +147,7 @@ export class WatchService {
     return group;
   }
 
-  /** The group does not run here any more, and its streams have ended. */
+  /** Removes a group that does not run here any more, and whose streams have ended. */
   remove(id: GroupId): void {
     this.#groups.delete(id);
   }

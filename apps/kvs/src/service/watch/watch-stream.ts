@@ -26,7 +26,7 @@ export interface StreamDeps {
   admit?(): void;
   /** Reserves memory for watches; negative bytes release it. @throws {OverloadedError} if there is not enough. */
   reserve(bytes: number): void;
-  /** The stream has ended. */
+  /** Called when the stream has ended. */
   onEnd(stream: WatchStream): void;
 }
 
@@ -53,7 +53,7 @@ export class WatchStream implements EventStream, AsyncIterableIterator<Uint8Arra
   #hasLeader: boolean | undefined;
   #sentHasLeader: boolean | undefined;
   #hasResponded = false;
-  /** Buffers nothing: a response is built only for a waiting reader. */
+  /** The queue of responses. It buffers nothing: a response is built only for a waiting reader. */
   readonly #responses = new AsyncQueue<Uint8Array>({ onWait: () => this.#serve() });
   #isServing = false;
   #end: { readonly error: Error | undefined } | undefined;

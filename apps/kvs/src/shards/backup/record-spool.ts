@@ -49,7 +49,7 @@ export class RecordSpool implements Disposable {
     this.#written = position;
   }
 
-  /** Each record is valid until the next one is requested. */
+  /** Reads the records back in order. Each is valid until the next one is requested. */
   *records(): Generator<Version, void, undefined> {
     this.#flush();
     const items = new ItemSplitter(() => undefined, Infinity);

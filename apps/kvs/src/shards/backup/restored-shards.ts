@@ -20,9 +20,9 @@ import { FIRST_REVISION } from '../../machine/users/users.js';
 import { boundsOf } from '../shard-bounds.js';
 import { type PlannedShard, ShardPlan } from './shard-plan.js';
 
-/** The first group and the directory exist beside the shards of a backup. */
+/** The limit of shards in a backup. The first group and the directory exist beside them. */
 const MAX_SHARDS = MAX_GROUPS - 2;
-/** The header of the backup has the log position of all its shards. */
+/** The empty log position of each shard: the header of the backup has the position of all its shards. */
 const NO_POSITION = { index: 0, term: 0, time: 0 };
 
 export interface SavedStore {
@@ -60,7 +60,7 @@ export async function* restoredShards(
   }
 }
 
-/** Undefined if the state is not divided. */
+/** Plans how to divide a state into shards. Returns undefined if the state is not divided. */
 async function planOf(
   state: AsyncIterable<Uint8Array>,
   splitKeys: readonly string[] | undefined,
@@ -72,7 +72,7 @@ async function planOf(
   const kept = [...new Set(splitKeys)].sort().slice(0, MAX_SHARDS - 1);
   // A small backup is joined again, and then split by its keys as any store.
   if (bytes <= MAX_JOINED_BYTES) return kept.length === 0 ? undefined : new ShardPlan(kept, bytes, 1);
-  // The store may have been split far beyond the flag, and a shard has to fit its hosts.
+  // The store may have been split far beyond `--shards`, and a shard has to fit its hosts.
   const bySize = splitKeys === undefined && shards > 1 ? Math.ceil(bytes / DEFAULT_POLICY.splitBytes) : 1;
   const parts = Math.min(MAX_SHARDS, Math.max(shards, bySize)) - kept.length;
   return new ShardPlan(kept, bytes, Math.max(1, parts));

@@ -14,7 +14,7 @@ const NODE_RESERVE = 512 * 1024 * 1024;
 const MAX_SPLIT_KEYS_BYTES = 512 * 1024;
 
 export interface SavingOptions extends ReadShardsOptions {
-  /** For a temporary file of the size of the snapshot. */
+  /** The folder for a temporary file of the size of the snapshot. */
   readonly folder: string;
   /** Wraps the state of each shard. */
   readonly guard?: (state: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;

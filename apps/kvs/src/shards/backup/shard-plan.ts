@@ -55,7 +55,7 @@ export class ShardPlan {
     return [...this.#shards, { range: { from }, ...totals }];
   }
 
-  /** Keys that differ only beyond the longest boundary stay together. */
+  /** Begins the next part at this key. Keys that differ only beyond the longest boundary stay together. */
   #beginPart(key: Uint8Array): void {
     const boundary = key.subarray(0, MAX_BOUNDARY);
     if (this.#lastKey === undefined || Buffer.compare(boundary, this.#lastKey) <= 0) return;

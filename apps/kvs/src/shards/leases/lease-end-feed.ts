@@ -42,7 +42,7 @@ export class LeaseEndFeed {
     return this.#isComplete;
   }
 
-  /** Idempotent. */
+  /** Adds a listener, and starts the feed if it is not running. Idempotent. */
   subscribe(listener: EndListener): void {
     this.#listeners.add(listener);
     if (this.#running !== undefined) return;
@@ -57,7 +57,7 @@ export class LeaseEndFeed {
     this.#isComplete = false;
   }
 
-  /** Never rejects. */
+  /** Runs the feed until it is stopped, and restarts it after each failure. Never rejects. */
   async #run(stopped: AbortSignal): Promise<void> {
     const isStopped = (): boolean => stopped.aborted;
     while (!isStopped()) {
@@ -77,7 +77,7 @@ export class LeaseEndFeed {
     }
   }
 
-  /** Resolves once ends may be missing. */
+  /** Follows every shard that owns leases. Resolves once the feed may have missed the end of a lease. */
   async #followAll(signal: AbortSignal): Promise<void> {
     const groups = await this.#leaseGroups();
     const cursors = await Promise.all(groups.map((group) => this.#request(group, undefined, signal)));

@@ -78,7 +78,7 @@ export class LeaseSweeper {
     else for (const id of ids) if (this.#alive.delete(id)) this.#checkedRevision = undefined;
   };
 
-  /** Never rejects. */
+  /** Sweeps periodically until the sweeper stops. Never rejects. */
   async #run(): Promise<void> {
     const { clock, feed, onError } = this.#shard;
     let pause = PAUSE_MS;
@@ -118,11 +118,11 @@ export class LeaseSweeper {
   async #sweep(): Promise<number> {
     const { clock, client } = this.#shard;
     const startedAt = clock.now();
-    // A copy, so that keys that change later are not deleted.
+    // The sweep works on a copy of the store, so that keys that change later are not deleted.
     const store = this.#shard.store().clone();
     const used = [...store.leases.used()];
     const unknown = used.filter((id) => !this.#alive.has(id));
-    // Before the requests, so that an end which the feed reports meanwhile is not overwritten.
+    // `#alive` is set before the requests, so that an end which the feed reports meanwhile is not overwritten.
     this.#alive = new Set(used);
     this.#checkedRevision = store.revision;
     let spent = clock.now() - startedAt;
@@ -138,7 +138,7 @@ export class LeaseSweeper {
     return spent;
   }
 
-  /** If a key has changed or moved, the others are deleted lease by lease, and those of its lease one by one. */
+  /** Deletes keys together. If one has changed or moved, it retries lease by lease, and within its lease key by key. */
   async #delete(groups: readonly KeyGroup[]): Promise<void> {
     const keys = groups.flat();
     if ((await this.#deleteTogether(keys)) || keys.length === 1) return;

@@ -6,7 +6,7 @@ import type { Shape } from './shape.js';
 /** The first byte of each command, result, query and query response. */
 const FORMAT_VERSION = 1;
 
-/** All encodings share it, because a new one costs more than a command. */
+/** The writer that all encodings share, because creating one costs more than encoding a command. */
 const writer = new ByteWriter();
 
 /** Encodes the format version and then the value into a new buffer. */

@@ -4,7 +4,7 @@ import { decodeAs, encodeAs, unknownVariant } from './envelope.js';
 import { number, oneOf, union } from './shape.js';
 import { kind, token } from './shapes.js';
 
-/** Encoded by position: only append to these lists. */
+/** The names in `ending` and `which` are encoded by position, so only append to these lists. */
 export const ending = oneOf<Ending>(['released', 'cancelled', 'broken', 'left', 'forgotten']);
 const which = oneOf([...QUOTA_NAMES, 'namespaces', 'stakeRequests'] as const);
 

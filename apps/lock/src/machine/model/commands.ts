@@ -54,7 +54,7 @@ export interface CloseSession {
 export interface ExpireSessions {
   readonly type: 'expireSessions';
   readonly term: number;
-  /** No duplicates, and at most `MAX_EXPIRY_BATCH`. */
+  /** The sessions to expire: no duplicates, and at most `MAX_EXPIRY_BATCH`. */
   readonly sessions: readonly { readonly session: SessionId; readonly epoch: number }[];
 }
 
@@ -67,7 +67,7 @@ export interface CheckpointSessions {
   readonly term: number;
   /** The new value of the lease clock. */
   readonly clock: number;
-  /** At most 1,024. Each counts only if the session still has this epoch. */
+  /** The checkpoints to set; at most 1,024. Each counts only if its session still has this epoch. */
   readonly sessions: readonly { readonly session: SessionId; readonly epoch: number; readonly deadline: number }[];
   /** Sessions that lose their checkpoints; at most 1,024. */
   readonly cleared: readonly SessionId[];

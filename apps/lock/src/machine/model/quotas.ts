@@ -33,7 +33,7 @@ export const DEFAULT_QUOTAS: Quotas = {
 /** The defaults before `Upgrade`. Old logs must replay with them. */
 export const FORMER_QUOTAS: Quotas = { ...DEFAULT_QUOTAS, sessionRequests: 1_024 };
 
-/** What `Upgrade` makes of a namespace's quotas. One with a quota of its own has stored all, also former defaults. */
+/** A namespace's quotas after `Upgrade`. A namespace with one custom quota stores all, including former defaults. */
 export function upgradedQuotas(quotas: Quotas): Quotas {
   const isFormer = quotas.sessionRequests === FORMER_QUOTAS.sessionRequests;
   return isFormer ? { ...quotas, sessionRequests: DEFAULT_QUOTAS.sessionRequests } : quotas;
@@ -51,7 +51,7 @@ export const MAX_QUOTAS: Quotas = {
   ownerBytes: 4_096,
 };
 
-/** In encoding order. */
+/** The names of the quotas, in encoding order. */
 export const QUOTA_NAMES = Object.keys(DEFAULT_QUOTAS) as readonly QuotaName[];
 
 /** @limit Namespaces with sessions or custom quotas. */

@@ -31,7 +31,7 @@ import type { Claim } from '../state/records.js';
 export const STATE_VERSION = 5;
 export const VERSION_WITHOUT_UPGRADE = 4;
 /**
- * A state that only builds before cluster version 11 have recovered. It allows a clock item without checkpoints.
+ * The version of a state recovered only by builds before cluster version 11. Its clock item may have no checkpoints.
  * Builds before cluster version 7 must refuse that state, because they would grant lower tokens.
  */
 export const VERSION_WITHOUT_TOKENS = 3;

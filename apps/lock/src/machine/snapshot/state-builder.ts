@@ -39,7 +39,7 @@ export class StateBuilder {
   #ended = false;
   #expectsTokens = false;
 
-  /** Called before the first item if the state has a version with checkpoints. */
+  /** Makes the builder expect a clock item. Call it before the first item if the state's version has checkpoints. */
   expectCheckpoints(): void {
     this.#checkpoints = undefined;
   }
@@ -91,7 +91,7 @@ export class StateBuilder {
   #addNamespace(reader: ByteReader): void {
     const { name, quotas } = this.#next('namespaces', namespaceItem, reader, (entry) => entry.name);
     check(isNamespace(name), 'a namespace has no name');
-    // Set directly: `putNamespace` would drop a namespace without quotas, because its sessions are not read yet.
+    // `putNamespace` is bypassed: it would drop a namespace without quotas, because its sessions are not read yet.
     this.#store.trees.namespaces.set(name, { ...this.#store.namespace(name), quotas });
   }
 

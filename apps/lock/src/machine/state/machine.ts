@@ -16,9 +16,9 @@ export interface EntryPosition {
 }
 
 export interface ExecutionResult {
-  /** Has the type that `ResultOf` gives for the command. */
+  /** The command's result, of the type that `ResultOf` gives for the command. */
   readonly result: Result;
-  /** In order of occurrence. */
+  /** The command's events, in order of occurrence. */
   readonly events: readonly LockEvent[];
 }
 

@@ -3,7 +3,7 @@ import { MAX_NAMESPACES, upgradedQuotas } from '../model/quotas.js';
 import type { SetQuotasResult, UpgradeResult } from '../model/results.js';
 import { exceeded, type Step } from './step.js';
 
-/** Existing state is kept, even if it exceeds the new quotas. */
+/** Sets the quotas of a namespace. Existing state is kept, even if it exceeds the new quotas. */
 export function setQuotas({ store }: Step, { namespace: name, quotas }: SetQuotas): SetQuotasResult {
   const { namespaces } = store.trees;
   if (quotas !== undefined && !namespaces.has(name) && namespaces.size >= MAX_NAMESPACES)

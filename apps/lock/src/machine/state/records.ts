@@ -5,10 +5,10 @@ import type { Result } from '../model/results.js';
 
 // Records are immutable, because clones of the store share them.
 
-/** Exists while it has sessions or custom quotas. */
+/** A namespace exists while it has sessions or custom quotas. */
 export interface Namespace {
   readonly name: string;
-  /** Undefined for the defaults. */
+  /** The custom quotas, or undefined for the defaults. */
   readonly quotas: Quotas | undefined;
   readonly sessions: number;
   readonly objects: number;
@@ -23,7 +23,7 @@ export interface Session {
   readonly namespace: string;
   readonly owner: string;
   readonly ttlMs: number;
-  /** Index of the last command that its client has sent. */
+  /** The index of the last command that the session's client has sent. */
   readonly epoch: number;
   /** Requests below this id are not retried. */
   readonly floor: number;
@@ -31,7 +31,7 @@ export interface Session {
   readonly requests: number;
 }
 
-/** Exists while it has holders or waiters. */
+/** An object exists while it has holders or waiters. */
 export interface LockObject {
   /** The log position at which the object was created. Identifies it in composite keys. */
   readonly no: number;
@@ -62,9 +62,9 @@ export interface Stake {
   readonly session: SessionId;
   readonly sessionNo: number;
   readonly want: Want;
-  /** 0 while it waits. */
+  /** The fencing token, or 0 while the stake waits. */
   readonly token: number;
-  /** At least one. */
+  /** The requests that share the stake; at least one. */
   readonly requests: readonly RequestId[];
   /** Requests that wait to leave the barrier. */
   readonly leaves: readonly RequestId[];

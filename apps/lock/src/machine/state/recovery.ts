@@ -11,11 +11,11 @@ import { endSessions } from './sessions.js';
 import { Step } from './step.js';
 import type { Store } from './store.js';
 
-/** No client can send a command that begins with this byte, because it fails validation. */
+/** The first byte of the recovery command. No client can send such a command, because it fails validation. */
 const MARK = 0xff;
 const SINCE_VERSION = 11;
 
-/** @param now in milliseconds since 1970. */
+/** @param now The current time, in milliseconds since 1970. */
 export function recoveryCommand(now: number): RestoreCommand {
   return { payload: encodeTimeCommand(MARK, tokenTime(now)), clusterVersion: SINCE_VERSION };
 }

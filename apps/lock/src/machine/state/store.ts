@@ -18,10 +18,10 @@ import {
 export interface Trees {
   readonly namespaces: Tree<string, Namespace>;
   readonly sessions: Tree<string, Session>;
-  /** By `objectKey`. */
+  /** Objects by `objectKey`. */
   readonly objects: Tree<string, LockObject>;
   readonly stakes: Tree<number, Stake>;
-  /** By session and request. */
+  /** Claims by session and request. */
   readonly claims: Tree<CompositeKey, Claim>;
   /** The deadlines of idle sessions on the lease clock, in milliseconds. */
   readonly checkpoints: Tree<string, number>;
@@ -56,11 +56,11 @@ function emptyTrees(): Trees {
  * locking rules. Each change costs a bounded number of tree operations.
  */
 export class Store {
-  /** Callers only read these. Changes go through the methods. */
+  /** Callers only read the trees. Changes go through the methods. */
   readonly trees: Trees;
   /** Whether tokens are above log indexes, as they are after a forced recovery. */
   isRecovered = false;
-  /** Undefined until a restore or recovery has taken the tokens from the clock. */
+  /** The token skip and the last token. Undefined until a restore or recovery has taken the tokens from the clock. */
   tokens: TokenSkip | undefined;
   /**
    * Whether the rules of cluster version 11 are in force: a session may have more requests by default, and a request
@@ -139,7 +139,7 @@ export class Store {
     this.trees.sessions.set(session.id, session);
   }
 
-  /** The caller must remove the session's stakes first. */
+  /** Removes a session with its claims and its checkpoint. The caller must remove the session's stakes first. */
   removeSession(session: Session): void {
     const claims = this.trees.claims.getRange([session.no, 0], [session.no, LAST], true);
     for (const [key] of claims) {
@@ -218,7 +218,7 @@ export class Store {
     this.#count(object.namespace, 'objects', 1);
   }
 
-  /** The object must have no holders or waiters. */
+  /** Removes an object, which must have no holders or waiters. */
   removeObject(key: string, object: LockObject): void {
     this.trees.objects.delete(key);
     this.#count(object.namespace, 'objects', -1);

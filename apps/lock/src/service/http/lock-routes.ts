@@ -27,7 +27,7 @@ export interface LockHttpOptions<R extends LockHttpRequest = LockHttpRequest> {
 /** @limit Milliseconds of `wait` in one HTTP request. To wait longer, use `"open"`, and retry with the same number. */
 export const MAX_HTTP_WAIT = 600_000;
 const TIMEOUT = 30_000;
-/** Large enough for any value in JSON, which takes up to six characters per byte. */
+/** The body limit is large enough for any value in JSON, which takes up to six characters per byte. */
 const MAX_BODY = 256 * 1024;
 
 type Handle = (input: RouteInput) => Promise<unknown>;

@@ -1,6 +1,6 @@
 // What the leader keeps for the method Poll. The rules:
 //
-// 1. From a session's first poll on, it records each grant of a request that had to wait, and each broken hold.
+// 1. From a session's first poll on, the leader records each grant of a request that had to wait, and each broken hold.
 // 2. A response has all those changes after the index that the poll names. If this node lacks any, it says `skipped`.
 // 3. A change is kept until a poll names its index, so a lost response loses nothing.
 import type { proto } from '@lolraft/lock-client';
@@ -11,13 +11,13 @@ import type { LockFeed } from '../feed.js';
 import { rejectionError } from '../messages/errors.js';
 import type { Tally } from '../metrics/tally.js';
 
-/** The changes that are kept for a session whose client has stopped polling. */
+/** The maximum number of changes that are kept for a session whose client has stopped polling. */
 const MAX_CHANGES = MAX_QUOTAS.sessionRequests;
 
 interface Change {
   readonly index: number;
   readonly request: RequestId;
-  /** 0 for a broken hold. */
+  /** The token of the grant, or 0 for a broken hold. */
   readonly token: number;
 }
 
@@ -74,7 +74,7 @@ export class SessionChanges {
     return claim?.type === 'live' ? store.stake(claim.stake) : undefined;
   }
 
-  /** Call it right after checking that this node leads, and has the session. @throws {RaftError} */
+  /** Serves a poll. Call it right after checking that this node leads, and has the session. @throws {RaftError} */
   async poll(session: SessionId, after: number, signal: AbortSignal): Promise<proto.PollResponse.$Properties> {
     const records = this.#recordsOf(session);
     if (records.from !== undefined && after >= records.from) {

@@ -160,7 +160,7 @@ export class WaitRegistry {
     this.#failBatch(waits, error());
   }
 
-  /** Works in batches, because a response is written for each call. */
+  /** Fails the calls of `waits` in batches, because a response is written for each call. */
   #failBatch(waits: Wait[], error: Error): void {
     for (const { calls } of waits.splice(0, FAIL_BATCH_SIZE)) for (const call of calls) call.fail(error);
     if (waits.length > 0) this.#deps.clock.defer(() => this.#failBatch(waits, error));

@@ -45,7 +45,7 @@ type ArchiveCall = Call<{ readonly cluster?: string }>;
 interface Listing extends History {
   readonly segments: readonly Segment[];
   readonly groups: readonly GroupBackupList[];
-  /** Only a verification finds these. */
+  /** What a restore of the groups gives. Only a verification sets this and `fork`. */
   readonly verdict?: GroupsVerdict | undefined;
   readonly fork?: Fork | undefined;
 }

@@ -14,14 +14,14 @@ import { dateText } from '../../app-entries.js';
 
 export interface GroupBackupList {
   readonly group: string;
-  /** The oldest first. */
+  /** The backups of the group, oldest first. */
   readonly backups: readonly { readonly name: string; readonly date: string }[];
 }
 
 /** What a restore of the latest point gives. */
 export interface GroupsVerdict {
   readonly saved: readonly string[];
-  /** The date of the oldest backup that it takes. */
+  /** The date of the oldest backup that the restore takes. */
   readonly oldest: string | undefined;
   readonly missing: readonly string[];
   readonly doubt: string | undefined;
@@ -55,7 +55,7 @@ export async function verifyGroupObjects(terminal: Terminal, archive: Archive, h
   return parts.flat().flatMap(({ name }) => damaged.get(name) ?? []);
 }
 
-/** Asks the code of the restore. Undefined if the history has no object of groups. */
+/** Finds the groups that a restore gives, with the restore's own code. Undefined if the history has no group object. */
 export async function judgeGroups(
   terminal: Terminal,
   archive: Archive,

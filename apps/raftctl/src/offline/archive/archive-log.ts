@@ -106,12 +106,12 @@ async function printLog(
   return code;
 }
 
-/** The leader prunes the log up to its oldest backup, also during a read. So the backups are listed again. */
+/** Whether the oldest backup includes an entry. It lists backups anew: the leader prunes up to it during a read too. */
 async function hasExpired(archive: Archive, history: string, index: number): Promise<boolean> {
   return index <= ((await listBackups(archive, history)).at(-1)?.index ?? 0);
 }
 
-/** Only a log of changes needs this second pass. The caller reports gaps. */
+/** Reads the outcomes of entries in a second pass, which only a log of changes needs. The caller reports gaps. */
 async function readOutcomes(
   archive: Archive,
   segments: readonly Segment[],

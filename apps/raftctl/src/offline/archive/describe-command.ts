@@ -8,9 +8,9 @@ import { printable } from '@lolraft/raft-core/internal';
 import { dateText, entryCells, type ShownEntry, shownEntry } from '../../app-entries.js';
 
 interface DescribedCommand {
-  /** One printable line. */
+  /** The command as one printable line. */
   readonly text: string;
-  /** For --json. */
+  /** The fields that --json prints. */
   readonly fields: ShownEntry & { readonly payload?: unknown };
 }
 
@@ -42,7 +42,7 @@ function kvsCommand(payload: Uint8Array): Command | undefined {
   }
 }
 
-/** As JSON, without the fields that are false or have no bytes. */
+/** A value as JSON, without the fields that are false or have no bytes. */
 function withoutDefaults(value: unknown): unknown {
   if (value instanceof Uint8Array) return bytesToJson(value);
   if (Array.isArray(value)) return value.map(withoutDefaults);

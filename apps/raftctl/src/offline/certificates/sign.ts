@@ -1,4 +1,4 @@
-// The library needs this polyfill before it loads.
+// The X.509 library needs this polyfill before it loads.
 import 'reflect-metadata';
 import { KeyObject, webcrypto } from 'node:crypto';
 import { isIP } from 'node:net';
@@ -7,14 +7,14 @@ import * as x509 from '@peculiar/x509';
 
 export interface Subject {
   readonly name: string;
-  /** Only for a node. */
+  /** The alternative names of the certificate. Only a node has them. */
   readonly node?: { readonly uri: string; readonly hosts: readonly string[] };
   readonly notBefore: Date;
   readonly notAfter: Date;
 }
 
 export interface Issuer {
-  /** PEM. */
+  /** The issuer's certificate, as PEM. */
   readonly cert: string;
   readonly key: KeyObject;
 }
@@ -58,7 +58,7 @@ function leafExtensions({ node }: Subject, authority: x509.X509Certificate): x50
   ];
 }
 
-/** The authority may have been made by another program. @throws {InvalidArgumentError} */
+/** Imports the authority's key, which another program may have made. @throws {InvalidArgumentError} */
 function importKey(key: KeyObject): Promise<webcrypto.CryptoKey> {
   const type = key.asymmetricKeyType;
   if (type !== 'ec' && type !== 'rsa')

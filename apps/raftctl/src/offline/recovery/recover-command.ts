@@ -15,7 +15,7 @@ group has a majority, or if --group leaves out a shard that has a survivor but n
 restored backup, and no entry from a leader, is no survivor: restore again.
 
 With continuous backup, both forms refuse if the archive has writes that the survivors lack: restore it, or add
---drop-archived. If the archive cannot be read within 20 seconds (with --host: or --timeout), they say so and go on.
+--drop-archived. They also need that flag if the archive cannot be read within 20 seconds (with --host: or --timeout).
 
 With a directory:
 Makes a new cluster from the data of one member. The data directory of that member is only read. The new directory, --into, gets
@@ -44,7 +44,7 @@ export function recoverCommand(calls: Calls): Command {
     ])
     .option('--keep-members', 'with --host: revoke no certificate, so that the lost hosts can return with empty disks')
     .option('--allow-empty', 'with shards: serve keys again of which no replica has survived, without their data')
-    .option('--drop-archived', 'go on although the archive has writes that the survivors lack')
+    .option('--drop-archived', 'go on although the archive has writes that the survivors lack, or cannot be read')
     .option('--archive <location>', 'with a directory: its archive (default: the one that its node last used)')
     .option('--into <dir>', 'new data directory to create')
     .option(

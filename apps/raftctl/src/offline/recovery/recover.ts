@@ -89,7 +89,7 @@ export interface Recovered {
   readonly missing: readonly MissingEntries[];
   /** Descriptions of other damage. */
   readonly problems: readonly string[];
-  /** Undefined if the directory is not of a service with shards. */
+  /** How much of a sharded service was recovered. Undefined if the directory is not of a service with shards. */
   readonly shards?: RecoveredShards | undefined;
 }
 
@@ -149,7 +149,7 @@ export async function recover(
         const owner = { cluster, group: shownGroup(group).group, node: storedMemberName(memberIn(group)), store };
         const first = withSettingsOf(configuration, snapshot.configuration);
         const record = await copySnapshot(snapshot, first, owner, paths.snapshots, snapshots);
-        // Its vote was for a candidate of another cluster.
+        // The survivor's vote was for a candidate of another cluster.
         const hardState = { term: termAfterRecovery(term, Date.now()), votedFor: undefined };
         await target.write([{ group, snapshot: record, hardState }]);
         let { time } = snapshot;

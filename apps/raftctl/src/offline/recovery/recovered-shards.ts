@@ -24,7 +24,7 @@ import type { Survivor, SurvivingGroup } from './survivor.js';
 
 /** How much of a sharded service a recovered data directory contains. */
 export interface RecoveredShards {
-  /** Without the map, nothing is known of other shards and hosts. */
+  /** Whether the directory has the shard map. Without it, nothing is known of other shards and hosts. */
   readonly hasMap: boolean;
   readonly lacking: readonly ShardRange[];
   /** The other hosts of the map. */
@@ -32,7 +32,7 @@ export interface RecoveredShards {
 }
 
 export interface SurvivingShards {
-  /** Empty if the survivor has none. */
+  /** The survivor's shard map; empty if it has none. */
   readonly map: ShardMap;
   /** The groups of the survivor that can be recovered. */
   readonly replicas: readonly SurvivingGroup[];
@@ -41,7 +41,7 @@ export interface SurvivingShards {
 
 /**
  * Reads the map that a survivor has. Undefined if the survivor is not of a service with shards.
- * @param snapshots Those of the survivor.
+ * @param snapshots The survivor's snapshot store.
  */
 export async function survivingShards(
   survivor: Survivor,
@@ -78,7 +78,7 @@ export function forkEntries(map: ShardMap, host: ForkedHost): Map<string, Propos
   return entries;
 }
 
-/** Empty if the group is not a directory of shards: any app may have a group of that name. */
+/** Replays the shard map. It is empty if the group is not a directory of shards: any app may use that group name. */
 async function replayMap(
   survivor: Survivor,
   group: SurvivingGroup,

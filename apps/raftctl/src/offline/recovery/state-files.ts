@@ -61,7 +61,7 @@ export async function checkStateFiles(
   return warnings;
 }
 
-/** Follows symbolic links, because the new node must not change the survivor's files. */
+/** Copies and syncs a file or folder. It follows symbolic links: the new node must not change the survivor's files. */
 async function copyDurably(from: string, to: string): Promise<void> {
   const found = await stat(from);
   if (found.isDirectory()) {

@@ -14,7 +14,7 @@ import { shownGroup } from '../replicas.js';
 import type { SurvivingGroup } from './survivor.js';
 
 export interface ArchiveOptions {
-  /** Default: the archive that the directory names. */
+  /** Where the archive is. Default: the archive that the directory names. */
   readonly location: string | undefined;
   readonly dropArchived: boolean | undefined;
   readonly warn: (text: string) => void;
@@ -31,7 +31,7 @@ export function identityOf(cluster: string, replicas: readonly SurvivingGroup[],
   };
 }
 
-/** @throws {AppError} if the archive has writes that the directory lacks, unless `dropArchived` is set. */
+/** @throws {AppError} if the archive may have writes that the directory lacks, unless `dropArchived` is set. */
 export async function checkArchive(
   directory: string,
   identity: SurvivorIdentity,
@@ -49,11 +49,11 @@ export async function checkArchive(
 async function read(directory: string, identity: SurvivorIdentity, options: ArchiveOptions): Promise<ArchiveReading> {
   try {
     const { location = await readArchiveLocation(directory) } = options;
-    if (location === undefined) return { failure: `${directory} names none. If the cluster had one, give --archive` };
+    if (location === undefined) return { unknown: `${directory} names none. If the cluster had one, give --archive` };
     using opened = await openArchive(location, openBucket);
     return await readArchivedWrites(opened.archive, identity, ARCHIVE_TIMEOUT);
   } catch (error) {
-    // A mistyped flag can be corrected. A damaged directory must still be recovered.
+    // A mistyped flag can be corrected. A damaged directory can still be recovered, with `dropArchived`.
     if (options.location !== undefined) throw error;
     return { failure: errorMessage(error) };
   }

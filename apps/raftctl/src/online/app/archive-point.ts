@@ -7,7 +7,7 @@ import { type Entry, type EntryBatch, EntryKind, type RaftApp } from '@lolraft/r
 import { openResource } from '@lolraft/raft-core/internal';
 
 export interface PointOptions {
-  /** For temporary files. It must not exist, and is deleted at the end. */
+  /** The folder for temporary files. It must not exist, and is deleted at the end. */
   readonly folder: string;
   readonly openApp: (app: StoredApp, folder: string) => RaftApp & { close(): Promise<void> };
   readonly onProgress: (text: string) => void;
@@ -40,7 +40,7 @@ export async function* readPoint(
       return;
     }
     const app = openApp(stored, path.join(folder, 'state'));
-    // The rows may still be the best that can be had.
+    // A replay with differences continues, because its rows may still be the best that are available.
     const replay = { ...options, warn: options.onDifference, acceptDifferences: true };
     await replayBundle(bundle, { app }, replayed, replay).finally(() => app.close());
     yield* readFile(replayed);

@@ -37,7 +37,7 @@ export async function log(
   return EXIT.ok;
 }
 
-/** The newest first. Of the entries of one call, it keeps the earliest, which is the one that has run. */
+/** A group's recent commands, newest first. Of the entries of one call, it keeps the earliest, which has run. */
 async function newestOf(app: RemoteApp, group: string, { limit, name, failed }: LogQuery): Promise<Search> {
   const found = new Map<string | number, Found>();
   let before: number | undefined;
@@ -53,7 +53,7 @@ async function newestOf(app: RemoteApp, group: string, { limit, name, failed }: 
   return { found: [...found.values()].sort((a, b) => b.index - a.index), unknownUpTo };
 }
 
-/** Both lists have the newest first. Unlike a sort, this keeps the order of a group whose clock was set back. */
+/** Merges two lists that have the newest first. Unlike a sort, it keeps the order of a group whose clock went back. */
 function mergeByDate(a: readonly Found[], b: readonly Found[], limit: number): Found[] {
   const merged: Found[] = [];
   for (let [i, j] = [0, 0]; merged.length < limit; ) {

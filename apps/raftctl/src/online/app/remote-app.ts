@@ -37,7 +37,7 @@ export class RemoteApp implements AsyncDisposable {
   /** The ordinary client, of an app that has the same names. Its functions never run. */
   readonly client: DeclaredClient<StandIn> | ShardedAppClient<StandIn>;
   readonly #call: OnlineCall;
-  /** That of the call that is being made. */
+  /** The shard key of the call that is being made. */
   #shardKey = '';
 
   constructor(call: OnlineCall, description: AppDescription) {
@@ -85,7 +85,7 @@ export class RemoteApp implements AsyncDisposable {
     return decode(await inspect(client, 'Select', { group: connection.group, sql }, once)) as SqlRows;
   }
 
-  /** The client's session applies it once, however often it is sent. @throws {RaftError} */
+  /** Sends an SQL write. The client's session applies it once, however often it is sent. @throws {RaftError} */
   async writeSql(write: SqlWrite): Promise<SqlCount> {
     const { name: app, cluster = app, version } = this.description;
     const request = encodeSqlRequest(

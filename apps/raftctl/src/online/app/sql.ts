@@ -16,7 +16,7 @@ interface Flags {
   readonly yes?: true;
 }
 
-/** A longer value would pad all rows of its column. */
+/** The characters of a value that the table shows. A longer value would pad all rows of its column. */
 const MAX_CELL = 200;
 
 export async function sql(app: RemoteApp, call: Call<Flags>, argument: string | undefined): Promise<number> {
@@ -32,7 +32,7 @@ async function readText(argument: string | undefined, file: string | undefined):
   return argument === '-' ? textOf(await buffer(commandProcess().stdin)) : argument;
 }
 
-/** A decoder replaces the bytes of another encoding, and the SQL would store those replacements. */
+/** Decodes SQL, and refuses an unknown encoding: the decoder replaces its bytes, and the SQL would store the result. */
 function textOf(bytes: Uint8Array): string {
   const text = decodeText(bytes);
   if (!text.includes('\ufffd') || isUtf8(bytes)) return text;
@@ -75,7 +75,7 @@ function countIn(error: unknown): SqlCount {
   return throwWithoutEffect(error);
 }
 
-/** Neither a read nor a count changes anything. */
+/** Rethrows an error, and replaces an unknown outcome: neither a read nor a count changes anything. */
 function throwWithoutEffect(error: unknown): never {
   if (!(error instanceof RaftError) || error.outcome !== 'unknown') throw error;
   const cause = error.code === 'DEADLINE_EXCEEDED' ? 'the SQL has not ended within --timeout' : error.message;

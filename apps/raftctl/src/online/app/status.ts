@@ -12,7 +12,7 @@ import { durationText, printable } from '@lolraft/raft-core/internal';
 import type { Call } from '../../command.js';
 import type { RemoteApp } from './remote-app.js';
 
-/** The newest ones that the text names. The JSON has all. */
+/** How many of the newest migrations the text names. The JSON has all. */
 const MAX_MIGRATIONS = 5;
 
 type Part = GroupReport & { readonly group: string };

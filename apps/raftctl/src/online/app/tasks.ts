@@ -71,7 +71,7 @@ export async function drop(
   return showCount(call, 'dropped', count);
 }
 
-/** Such as `3 of the effect mail, 1 of the timer expire`. Empty if no task matches. */
+/** Counts matching tasks, as in `3 of the effect mail, 1 of the timer expire`. Empty if no task matches. */
 async function countByName(app: RemoteApp, filter: TaskFilter): Promise<string> {
   const counts = new Map<string, number>();
   let after: string | undefined;
@@ -101,7 +101,7 @@ function selection(flags: FilterFlags, keys: readonly string[]): TaskFilter | un
   throw new InvalidArgumentError('name the tasks either by their keys, or by a filter such as --failed or --name');
 }
 
-/** Stops at the first error, and then says how far it has come. */
+/** Changes the task of each key in turn. It stops at the first error, which then says how far it has come. */
 async function forEach(keys: readonly string[], change: (key: string) => Promise<void>): Promise<number> {
   const distinct = [...new Set(keys)];
   for (const [done, key] of distinct.entries())

@@ -2,7 +2,8 @@
 // `--group`, a node is removed, replaced or moved in each group that has it. The rules:
 //
 // 1. A node leaves `main` last. After a failure it is still a node of the cluster, and the command can be repeated.
-// 2. Nothing is changed if the node that is to be removed has the only copy of a group.
+// 2. Nothing is changed if the node that is to be removed has the only copy of a group. The same holds if it does
+//    not respond and may have that copy, unless the operator gives the group up.
 // 3. A successor joins `main` first, because only then does it run groups.
 // 4. The groups are listed again until none is left, because nodes may create groups meanwhile.
 import type { RaftClient } from '@lolraft/raft-client';
@@ -16,7 +17,6 @@ import {
   MethodNotFoundError,
   RaftError,
 } from '@lolraft/raft-core';
-import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 import { hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { findAllGroups } from '../find-groups.js';
@@ -38,7 +38,7 @@ function concernsAllGroups({ type }: MemberChange): boolean {
 export async function planOtherGroups(
   call: OnlineCall,
   changes: readonly MemberChange[],
-  warns = true,
+  dropsGroups = false,
 ): Promise<GroupChanges | undefined> {
   const { client, endpoints, namedGroup } = call;
   const ofNodes = changes.filter(concernsAllGroups);
@@ -47,7 +47,8 @@ export async function planOtherGroups(
   const [node] = running.get(DEFAULT_GROUP) ?? [];
   if (node === undefined || !(await hasGroupsOption(client, node))) return undefined;
   running.delete(DEFAULT_GROUP);
-  if (warns) await warnOfSilentNodes(call, ofNodes);
+  const leaving = ofNodes.flatMap(({ type, id }) => (type === 'move' ? [] : id));
+  if (!dropsGroups) await (await import('./silent-groups.js')).refuseSilentGroups(client, leaving, running);
   const named = new Set<string>(ofNodes.map(({ id }) => id));
   const removed = new Set<string>(ofNodes.flatMap(({ type, id }) => (type === 'remove' ? id : [])));
   const stranded = [...stopped].flatMap(([group, nodes]) =>
@@ -78,21 +79,6 @@ export async function refuseOtherGroups(call: OnlineCall, changes: readonly Memb
       `a node that this would remove or move is in ${groupsText(groups)}: ` +
         'use "raftctl remove", "replace" or "move", which change all groups',
     );
-}
-
-/** Only a node itself knows the groups of which it is the only member. */
-async function warnOfSilentNodes({ client, terminal }: OnlineCall, changes: readonly MemberChange[]): Promise<void> {
-  const { members } = (await client.status()).membership;
-  for (const { id, address } of members.filter((member) => changes.some((change) => change.id === member.id)))
-    try {
-      await client.status(address, { timeout: SURVEY_TIMEOUT_MS });
-    } catch (error) {
-      if (!(error instanceof RaftError)) throw error;
-      terminal.note(
-        `raftctl: ${id} does not respond. A group that only ${id} has is left out, and is lost if ${id} is removed ` +
-          `or replaced: keep the data directory of ${id}, and do not start it again after a removal`,
-      );
-    }
 }
 
 export async function hasGroupsOption(client: RaftClient, node: string): Promise<boolean> {
@@ -150,7 +136,7 @@ export async function changeOtherGroups(
       await client.group(group).changeMembership(plan.get(group) ?? [], options);
       done.add(group);
     });
-    groups = [...((await planOtherGroups(call, changes, false)) ?? [])].filter(([group]) => !done.has(group));
+    groups = [...((await planOtherGroups(call, changes, true)) ?? [])].filter(([group]) => !done.has(group));
   }
   if (!json) terminal.note(`raftctl: done in ${groupsText([...done])}`);
   return inMain;

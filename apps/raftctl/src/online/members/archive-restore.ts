@@ -12,7 +12,7 @@ export interface TargetFlags extends PointFlags {
   readonly migrate?: true;
 }
 
-/** Undefined if `from` names a file. */
+/** Restores the cluster from an archive. Returns undefined if `from` names a file. */
 export async function restoreIfArchive(call: OnlineCall<TargetFlags>, from: string): Promise<InitResult | undefined> {
   if (!isArchive(from, '--from')) return undefined;
   const { terminal } = call;

@@ -14,6 +14,7 @@ function changeCommand(name: string, description: string): Command {
   return addChangeOptions(new Command(name).description(description));
 }
 
+const DROP_GROUPS = 'go on although the node does not respond, and may have the only copy of a group';
 const AS_VOTER = 'for a renewal: make the member a voter, also if an unfinished renewal has left it a learner';
 
 interface ReplaceFlags extends RenewFlags {
@@ -36,7 +37,7 @@ function add(call: ChangeCall<{ readonly learner?: true }>, id: string, address:
   const { learner, expected, force } = call.options;
   const inGroup = (): Promise<number> =>
     confirmAndChange(call, [{ type: 'add', id: memberId(id), address, role: learner === true ? 'learner' : 'voter' }]);
-  // These have a meaning only in a group.
+  // These flags, and the id of a replica, have a meaning only in a group.
   if ((learner ?? expected ?? force) !== undefined || hostOfReplica(id) !== id) return inGroup();
   return forHost(call, { type: 'add', id, address }, inGroup);
 }
@@ -70,6 +71,7 @@ export function changeCommands(calls: Calls): Command[] {
       .action(calls.online(add)),
     changeCommand('remove', 'remove a node, and revoke its data directory and certificates')
       .argument('<id>')
+      .option('--drop-groups', DROP_GROUPS)
       .action(calls.online(remove)),
     changeCommand('promote', 'make a learner a voter, once it has caught up')
       .argument('<id>')
@@ -82,6 +84,7 @@ export function changeCommands(calls: Calls): Command[] {
       .option('--with <id>', 'id of the new member')
       .option('--address <address>', 'address at which others reach the new member')
       .option('--voter', AS_VOTER)
+      .option('--drop-groups', DROP_GROUPS)
       .action(calls.online(replace)),
     changeCommand('renew', 'take a member back that has lost its data directory')
       .argument('<id>')

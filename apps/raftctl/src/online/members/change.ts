@@ -29,6 +29,7 @@ const SEE_STATUS = 'raftctl: if the node runs, "raftctl status" says why it does
 export interface ChangeFlags {
   readonly expected?: string;
   readonly force?: true;
+  readonly dropGroups?: true;
   readonly yes?: true;
 }
 
@@ -57,7 +58,7 @@ export async function confirmAndChange(
   );
   if (added.length > 0 && call.namedGroup !== undefined)
     await (await import('./new-members.js')).checkNewMembers(call.connection, added);
-  const others = await planOtherGroups(call, changes);
+  const others = await planOtherGroups(call, changes, options.dropGroups);
   if (others === undefined) await noteOtherGroups(call, 'this changes only');
   const change = (expected?: number): Promise<number> => makeChange(call, changes, expected, others);
   const isAttended = terminal.canAsk && terminal.isAttended === true;
@@ -129,7 +130,7 @@ export async function makeChange(
   }
 }
 
-/** An `add` that has timed out may have finished since. Repeating it must succeed. */
+/** Reports an `add` that is already done. One that has timed out may have finished since, and a repeat must succeed. */
 async function showIfAdded(call: OnlineCall, [change, ...others]: readonly MemberChange[]): Promise<boolean> {
   if (change?.type !== 'add' || others.length > 0) return false;
   const { members, committed, index } = (await call.client.status()).membership;
@@ -164,7 +165,7 @@ async function showProgress(call: OnlineCall, changes: readonly MemberChange[], 
   show(undefined);
 }
 
-/** Ignores a failed status request: the change reports its own errors. */
+/** Fetches what the change waits for. It ignores a failed status request: the change reports its own errors. */
 async function progress(
   call: OnlineCall,
   changes: readonly MemberChange[],

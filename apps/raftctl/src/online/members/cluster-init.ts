@@ -40,7 +40,7 @@ export interface InitResult {
   readonly repeated?: true;
   /** The number of restored groups beside `main`. Undefined unless the nodes have the option `groups`. */
   readonly groups?: number | undefined;
-  /** Undefined if the cluster is created, but the timeout came before its first election. */
+  /** The leader's id. Undefined if the cluster is created, but the timeout came before its first election. */
   readonly leader: string | undefined;
   readonly members: readonly string[];
 }
@@ -57,11 +57,18 @@ export function isInterrupted(error: unknown): error is RaftError {
   return error.outcome === 'unknown' || ['ABORTED', 'CLOSED', 'DEADLINE_EXCEEDED'].includes(error.code);
 }
 
+/** Whether a web server has responded as it does before a transport is mounted on it: with a page, or with 404. */
+function isNotMounted(error: unknown): boolean {
+  const cause = error instanceof RaftError ? error.cause : undefined;
+  const status = cause instanceof Error && 'status' in cause ? cause.status : undefined;
+  return typeof status === 'number' && (status < 400 || status === 404);
+}
+
 /** One run of `raftctl init`. It tracks its requests, because a node may create the cluster and fail to respond. */
 export class ClusterInit {
   readonly #call: OnlineCall;
   readonly #signal: AbortSignal;
-  /** Fires a little later, so that the timeout does not turn a refusal that is on its way into an unknown outcome. */
+  /** Aborts requests a little after `#signal`, so that a refusal on its way does not become an unknown outcome. */
   readonly #requestSignal: AbortSignal;
   /** The nodes whose response to the request is missing, by address. */
   readonly #unconfirmed = new Map<string, WaitingNode>();
@@ -148,7 +155,7 @@ export class ClusterInit {
     );
   }
 
-  /** Checks all endpoints first. One of them may have lost its directory, and must not create a second cluster. */
+  /** Looks for a cluster at all endpoints first: one may have lost its directory, and must not create a second one. */
   async #findCluster(): Promise<void> {
     const answers = await this.survey();
     this.#members = diagnose(answers).members;
@@ -173,7 +180,7 @@ export class ClusterInit {
       this.#problem = new UnavailableError(`the app of cluster ${clusterId} is preparing its state`, 'not_applied');
   }
 
-  /** With shards, an endpoint may lack the group. The hosts that its map names are then asked too. */
+  /** Surveys the endpoints. With shards, one may lack the group: the hosts that its map names are then surveyed too. */
   async survey(): Promise<readonly NodeResponse[]> {
     const { client, endpoints, connection } = this.#call;
     const { answers, best } = await survey(client, endpoints);
@@ -207,7 +214,7 @@ export class ClusterInit {
     if (conflict !== undefined) throw conflict;
   }
 
-  /** Undefined if the node is down, or does not wait. */
+  /** Describes the node that waits for `init` at an address. Undefined if the node is down, or does not wait. */
   waitingAt(address: string): Promise<WaitingNode | undefined> {
     const signal = AbortSignal.timeout(SURVEY_TIMEOUT_MS);
     return this.#connected(address, signal, describeWaitingNode).catch((error: unknown) => {
@@ -240,7 +247,11 @@ export class ClusterInit {
           break;
         }
         // A refusal may be caused by the cluster that an unconfirmed request has created.
-        const isTransient = error instanceof UnavailableError || isInterrupted(error) || this.#unconfirmed.size > 0;
+        const isTransient =
+          error instanceof UnavailableError ||
+          isInterrupted(error) ||
+          isNotMounted(error) ||
+          this.#unconfirmed.size > 0;
         if (!(error instanceof RaftError && isTransient)) throw error;
         first ??= error;
       }

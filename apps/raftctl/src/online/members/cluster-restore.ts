@@ -33,7 +33,7 @@ const STEP_INTERVAL = 1_000;
 const RESTORE_CHECK = 'restore';
 
 export interface BackupStream {
-  /** Called at most once. */
+  /** Reads the backup. It is called at most once. */
   readonly read: (node?: WaitingNode) => AsyncIterable<Uint8Array>;
   readonly size?: number | undefined;
   /** What the run that created this cluster would have sent, if the cluster has changed the source since. */
@@ -41,7 +41,7 @@ export interface BackupStream {
 }
 
 interface RestoreRound extends Round {
-  /** Set once it has applied an entry after the backup. A majority has the backup then. */
+  /** The leader, once it has applied an entry after the backup. A majority has the backup then. */
   readonly leader: string | undefined;
 }
 
@@ -93,7 +93,10 @@ export class ClusterRestore {
     }
   }
 
-  /** Undefined if a cluster exists. Without `--timeout`, it waits as long as a node stores an earlier run's backup. */
+  /**
+   * Creates the cluster from the backup. Returns undefined if a cluster exists. Without `--timeout`, it waits as long
+   * as a node stores an earlier run's backup.
+   */
   async #create(): Promise<Created | undefined> {
     for (; ; this.#init = new ClusterInit(this.#call)) {
       let created: Created | undefined;
@@ -134,7 +137,7 @@ export class ClusterRestore {
     return { address: holder.endpoint, members, result: { clusterId, index, warnings: [] } };
   }
 
-  /** Reads the backup, unless the nodes have different clusters. */
+  /** Whether the cluster began with this backup. It reads the backup, unless the nodes have different clusters. */
   async #isOwn([clusterId = '', ...others]: readonly string[]): Promise<boolean> {
     if (others.some((other) => other !== clusterId)) return false;
     const hash = createHash('sha256');
@@ -201,7 +204,11 @@ export class ClusterRestore {
     this.#note(`${id} verifies ${sent} bytes`);
   }
 
-  /** Also waits for the last shard and the app's migrations, but slow ones are no failure. @returns The leader. */
+  /**
+   * Waits until the cluster serves the backup. It also waits for the last shard and the app's migrations, but slow ones
+   * are no failure.
+   * @returns The leader.
+   */
   async #awaitServing(address: string, result: RestoreResult): Promise<string> {
     const { namedTimeout, terminal } = this.#call;
     const idleTimeout = namedTimeout ?? INIT_TIMEOUT + IMPORT_FACTOR * (performance.now() - (this.#startedAt ?? 0));
@@ -281,7 +288,7 @@ function unserved({ clusterId }: RestoreResult): string {
   return `cluster ${clusterId} does not serve the backup`;
 }
 
-/** The cluster exists, so the outcome is not `not_applied`, and a second `init` cannot help. */
+/** The error for a failed migration. The cluster exists, so it is not `not_applied`, and another `init` cannot help. */
 function failedMigration({ clusterId }: RestoreResult, leader: string): RaftError {
   return new RaftError(
     'UNAVAILABLE',

@@ -7,7 +7,7 @@ import type { BackupStream } from './cluster-restore.js';
 
 type Target = Parameters<typeof findClusterPoint>[1] & Parameters<typeof requestFor>[1];
 
-/** @param history The one that this run has chosen. */
+/** @param history The history that this run has chosen. */
 export function earlierPoint(archive: Archive, history: string, target: Target): BackupStream['earlier'] {
   return async (clusterId) => {
     if (!history.startsWith(`${clusterId}-`)) return undefined;

@@ -44,14 +44,14 @@ interface GroupsRound extends Round {
   readonly isPartial?: boolean;
   /** The number of the backup's groups beside `main`. */
   readonly saved?: number | undefined;
-  /** Those that do not serve, although no node restores them any more. */
+  /** The groups that do not serve, although no node restores them any more. */
   readonly lost?: readonly string[];
   /** See `stillMissing`. */
   readonly missing?: readonly string[];
   readonly doubt?: string | undefined;
 }
 
-/** The cluster exists, and no repetition of the command helps by itself. */
+/** A restore that may lack groups. The cluster exists, and no repetition of the command helps by itself. */
 class IncompleteRestoreError extends RaftError {
   readonly statesOutcome = true;
 
@@ -106,14 +106,14 @@ async function surveyRestore({ client }: OnlineCall): Promise<GroupsRound> {
   }
   const lost = backup?.lost ?? [];
   const isPartial = state !== 'complete';
-  // In a complete restore, the operator has given them up.
+  // In a complete restore, the operator has given up the lost groups.
   if (lost.length > 0) return { ...round, isDone: !isPartial, lost, progress: `the restore lacks ${groupsText(lost)}` };
   return { ...round, isDone: true, isPartial, missing, saved: backup?.saved, doubt: backup?.doubt };
 }
 
 /**
  * Resolves once all groups of the backup serve with all their members, and all nodes know that.
- * @param node the one that has got the backup.
+ * @param node the node that has received the backup.
  * @param deadline a value of `performance.now()`.
  * @returns the number of those groups, without `main`. Undefined if the nodes do not know it.
  * @throws {RaftError}

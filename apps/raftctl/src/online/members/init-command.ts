@@ -77,7 +77,7 @@ function versionLimitOf({ clusterVersion }: Flags): number | undefined {
   return limit;
 }
 
-/** The cluster exists by now, so a failure causes only a warning. */
+/** Reads the versions of the cluster. It exists by now, so a failure causes only a warning. */
 async function readVersions(call: OnlineCall): Promise<Versions | undefined> {
   try {
     return await surveyVersions(call);
@@ -100,7 +100,7 @@ async function restore(call: OnlineCall<Flags>, from: string): Promise<InitResul
   const restored =
     tasksFrom === undefined ? await (await import('./archive-restore.js')).restoreIfArchive(call, from) : undefined;
   if (restored !== undefined) return restored;
-  // This comes first, so that a mistyped folder is reported as missing.
+  // The file is opened first, so that a mistyped folder is reported as missing.
   const file = await openFile(from);
   if ((at ?? before ?? cluster) !== undefined)
     throw new InvalidArgumentError(`${from} is no archive, so it has only one state`);

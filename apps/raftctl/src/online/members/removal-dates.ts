@@ -5,7 +5,7 @@ import { MAX_CLOCK_SKEW } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 
-/** Undefined with shards, whose directory checks the date. */
+/** Fetches the leader's date and replicas. Undefined with shards, whose directory checks the date. */
 async function inspectLeader({ client, terminal, json }: OnlineCall): Promise<InspectedHost | undefined> {
   const { leaderAddress } = await client.status();
   if (leaderAddress === undefined) return undefined;

@@ -5,7 +5,7 @@ import { DEFAULT_GROUP, SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/inte
 import { findAllGroups, isGroupElsewhere } from '../find-groups.js';
 
 /**
- * An endpoint may lack the group. The command then runs at the hosts that have it.
+ * Runs a command at the endpoints or, if they lack the group, at the hosts that have it.
  * @param orDirectory Whether the command runs in the directory if the service has no such group.
  */
 export async function atGroupHosts<T>(

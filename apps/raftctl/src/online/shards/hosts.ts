@@ -98,7 +98,7 @@ export function changeHosts(admin: ShardAdmin, call: HostCall, health: ServiceHe
   return withRecoveryAdvice(call, health, change());
 }
 
-/** If the change fails while groups have no majority, that is the likely cause. */
+/** Advises a recovery if the change fails while groups have no majority, since that is the likely cause. */
 async function withRecoveryAdvice(call: HostCall, health: ServiceHealth, change: Promise<number>): Promise<number> {
   let code: number = EXIT.failed;
   try {
@@ -231,7 +231,7 @@ async function drain(
   return problems.length === 0;
 }
 
-/** @returns The line that reports it. */
+/** Removes a drained host. @returns The line that reports the removal. */
 async function remove(admin: ShardAdmin, call: HostCall, { hosts }: ServiceHealth, id: string): Promise<string> {
   if (!(await admin.remove(id)))
     call.terminal.note(

@@ -11,7 +11,7 @@ type Settings = Parameters<ShardAdmin['configure']>[0];
 
 const TIMES: ReadonlySet<string> = new Set(['replaceAfter', 'balanceAfter', 'mergeAfter']);
 
-/** A unit is required: `replaceAfter=10` as milliseconds would rebuild the replicas of every host that restarts. */
+/** Parses a time with a unit: `replaceAfter=10` as milliseconds would rebuild the replicas of each restarting host. */
 function duration(text: string, name: string): number {
   return parseDuration(text, name, { needsUnit: true });
 }

@@ -18,7 +18,7 @@ interface GroupVersions {
   readonly members: readonly { readonly id: string; readonly stated: number | undefined }[];
 }
 
-/** It needs no leader. @throws {RaftError} if no replica of a group responds. */
+/** Surveys the app versions. It needs no leader. @throws {RaftError} if no replica of a group responds. */
 async function versionsOf({ client, namedTimeout }: OnlineCall, groups: ClusterGroups): Promise<GroupVersions[]> {
   const surveys = await surveyGroups(
     (group, address, timeout) => client.group(group).status(address, { timeout: namedTimeout ?? timeout }),
@@ -51,7 +51,8 @@ async function show(call: OnlineCall): Promise<number> {
 }
 
 /**
- * Checks all groups first, so that none is raised while a node is down, and a rollback stays possible.
+ * Raises the app version of all groups. It checks them first, so that none is raised while a node is down, and a
+ * rollback stays possible.
  * @param text Undefined for the version that the members of each group state. Groups may have different apps.
  */
 async function raise(call: OnlineCall<{ readonly yes?: true }>, text: string | undefined): Promise<number> {

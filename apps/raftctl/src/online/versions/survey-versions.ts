@@ -31,7 +31,7 @@ export interface Versions {
   readonly unknown: readonly string[];
 }
 
-/** It needs no leader. @throws {RaftError} if no replica responds. */
+/** Surveys the cluster versions. It needs no leader. @throws {RaftError} if no replica responds. */
 export async function surveyVersions(call: OnlineCall): Promise<Versions> {
   const own = await survey(call.client, call.endpoints, call.namedTimeout);
   // Endpoints that only lack the group can still name the others.
@@ -69,7 +69,7 @@ export async function surveyVersions(call: OnlineCall): Promise<Versions> {
   };
 }
 
-/** Prefers a member's own status to what the leader knows about it. */
+/** The builds of a group's members. It prefers a member's own status to what the leader knows about it. */
 function buildsOf({ best, answers }: Survey): MemberBuild[] {
   if (best === undefined) return [];
   return best.membership.members.map(({ id, role }) => {

@@ -129,14 +129,14 @@ export class CallsImports {
     };
   }
 
-  /** Call after keys have left. Those whose migration has failed may be gone, and newer keys must not wait. */
+  /** Restarts the upgrade after keys have left. The keys that failed it may be gone, and newer keys must not wait. */
   deleted(): void {
     const machine = this.#machine;
     if (machine.tasks.newerKeys.size > 0)
       machine.meta = { ...machine.meta, upgradeFailure: undefined, pausedFor: undefined, pause: undefined };
   }
 
-  /** A piece by the rules in force. @throws whatever a migration throws, and in a trial if a task does not fit. */
+  /** Migrates a piece to the rules in force. @throws whatever a migration throws, and in a trial if a task is unfit. */
   #migrated(piece: Piece, isTrial: boolean): { readonly state: StoredState; readonly tasks: Tasks } {
     const { meta } = this.#machine;
     const { runner, handles } = this.#deps;

@@ -32,7 +32,7 @@ type Copy = readonly [RowTree, RowTree];
 
 /** Adds the rules of a shard to the commands and versions of a log of calls, which each replica runs. */
 export class CallsRunner extends ShardRunner {
-  /** Undoes the commit if its result breaks a rule. */
+  /** Commits a command, and undoes that if its result breaks a rule. */
   protected override commit(transaction: Transaction, contents: Contents, scope: CommandScope, key = ''): StoredState {
     const { state: before } = contents;
     const copies = transaction.usedTrees.map((tree): Copy => [tree, tree.clone()]);

@@ -34,7 +34,7 @@ export interface CheckpointDeps<Id> {
   isRenewedHere(id: Id, epoch: number): boolean;
   isEmpty(): boolean;
   clock(): number;
-  /** Undefined if the lease has no checkpoint. */
+  /** The deadline in a lease's checkpoint. Undefined if it has none. */
   deadline(id: Id): number | undefined;
   /** Proposes the command on this node, without forwarding. Resolves when this node has applied it. */
   write(checkpoints: LeaseCheckpoints<Id>): Promise<void>;
@@ -44,7 +44,7 @@ export interface CheckpointDeps<Id> {
 export interface TimedLease<Id> {
   readonly id: Id;
   readonly epoch: number;
-  /** Its deadline. */
+  /** The lease's deadline. */
   readonly at: number;
   /** The time from which the lease needs a checkpoint. */
   checkpointAt: number;
@@ -133,7 +133,7 @@ export class Checkpointer<Id> {
     return this.#writing ?? this.#write([]);
   }
 
-  /** Called on each tick. */
+  /** Writes the checkpoints and the clock update that are due. Call it on each tick. */
   tick(): void {
     if (this.#writing !== undefined) return;
     const now = this.#term.now();
@@ -183,7 +183,7 @@ export class Checkpointer<Id> {
     return due;
   }
 
-  /** No other command may be in flight. */
+  /** Writes one checkpoint command. No other may be in flight. */
   #write(due: readonly TimedLease<Id>[]): Promise<void> {
     const now = this.#term.now();
     const cleared: Id[] = [];
@@ -194,7 +194,7 @@ export class Checkpointer<Id> {
     }
     // `now` goes back after a stall, and the clock cannot go below 0. The time that is left must stay the same.
     const clock = Math.max(0, now + this.#offset);
-    // Both are rounded in favour of the lease.
+    // The deadlines and the clock are rounded in favour of the lease.
     const leases = due.map(({ id, epoch, at }) => ({ id, epoch, deadline: Math.max(0, Math.ceil(clock + at - now)) }));
     const added = due.flatMap(({ id }) => (this.#undecided.has(id) ? [] : id));
     for (const id of added) this.#undecided.add(id);

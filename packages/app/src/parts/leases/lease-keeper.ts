@@ -215,7 +215,7 @@ export class LeaseKeeper<Id> {
   }
 
   /**
-   * Works in slices, so that a million leases do not block the event loop. Leases created or removed meanwhile are
+   * Visits leases in slices, so that a million do not block the event loop. Leases created or removed meanwhile are
    * reported through `begun` and `ended`.
    */
   #forEachInSlices(leaderTerm: LeaderTerm<Id>, ids: Iterator<Id>, visit: (id: Id) => void): void {
@@ -378,7 +378,7 @@ export class LeaseKeeper<Id> {
     });
   }
 
-  /** A lease is found after its command was sent, so its TTL starts late, and never early. */
+  /** Searches one slice for new leases. Each is found after its command was sent, so its TTL never starts early. */
   #searchSlice(leaderTerm: LeaderTerm<Id>): void {
     const ids = (leaderTerm.search ??= this.#deps.ids()[Symbol.iterator]());
     for (let left = this.#options.slice; left > 0; left--) {
@@ -423,7 +423,7 @@ export class LeaseKeeper<Id> {
     return due;
   }
 
-  /** Never rejects. */
+  /** Writes the expiry of these leases, and gives those that survive a deadline again. It never rejects. */
   async #expire(leaderTerm: LeaderTerm<Id>, due: readonly TrackedLease<Id>[]): Promise<void> {
     const leases = due.map(({ id, epoch }) => ({ id, epoch }));
     const isApplied = await this.#writeExpiry(leaderTerm, { term: leaderTerm.term, leases });

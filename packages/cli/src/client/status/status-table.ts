@@ -22,13 +22,13 @@ const HEADER = [
   ...['NODE', 'ADDRESS', 'MEMBER', 'STORE', 'ROLE', 'TERM', 'LEADER'],
   ...['COMMIT', 'APPLIED', 'LAST', 'SNAPSHOT'],
 ];
-/** Each is shown if a node reports it. */
+/** The optional columns. Each is shown if a node reports a value for it. */
 const DEPLOY_COLUMNS = [
   ['READY', readinessText],
   ['MIGRATION', lastMigrationText],
   ['APP VERSION', appVersionText],
 ] as const;
-/** Enough of a store's id to tell two apart. */
+/** How many digits of a store's id are shown: enough to tell two stores apart. */
 const STORE_DIGITS = 8;
 
 /** Formats one row per node, then the membership, then the leader's replication progress. */
@@ -91,7 +91,7 @@ function row(response: NodeResponse, membership: MembershipStatus | undefined): 
   ];
 }
 
-/** The JSON form: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */
+/** A node's response as JSON: `{ endpoint, status }`, or `{ endpoint, id?, error: { code, message } }`. */
 export function responseToJson(response: NodeResponse): object {
   if ('status' in response) return { endpoint: response.endpoint, status: response.status };
   const { endpoint, id, error } = response;

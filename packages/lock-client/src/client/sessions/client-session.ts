@@ -11,13 +11,13 @@ import { Requests } from './requests.js';
 
 /** A session with the lock service. Its client keeps it alive until you close it. */
 export interface Session extends AsyncDisposable {
-  /** 32 hexadecimal digits. */
+  /** The session's id: 32 hexadecimal digits. */
   readonly id: string;
   readonly namespace: string;
   readonly owner: string;
-  /** Milliseconds. */
+  /** The time to live, in milliseconds. */
   readonly ttl: number;
-  /** Whether it is still alive. */
+  /** Whether the session is still alive. */
   readonly isAlive: boolean;
   /** Fires when the session is over: with a `ClosedError` if you closed it, else with a `SessionExpiredError`. */
   readonly signal: AbortSignal;
@@ -35,7 +35,7 @@ export interface SessionInfo {
   readonly idBytes: Uint8Array;
   readonly namespace: string;
   readonly owner: string;
-  /** The cluster keeps the session for the sum of these. */
+  /** The cluster keeps the session for the sum of `ttl` and `grace`. */
   readonly ttl: number;
   readonly grace: number;
 }
@@ -44,7 +44,7 @@ export interface SessionDeps extends RequestsDeps {
   readonly keepAlive: KeepAlive<ClientSession>;
   /** @param workEnded resolves when the cluster may be notified. */
   readonly onEnd: (session: ClientSession, workEnded: Promise<void>) => void;
-  /** Follows `onEnd` if the session has expired by the local clock. The cluster may still have it. */
+  /** Called after `onEnd` if the session has expired by the local clock. The cluster may still have it. */
   readonly onExpired: (session: ClientSession, workEnded: Promise<void> | undefined) => void;
 }
 
@@ -143,7 +143,7 @@ export class ClientSession implements Session, KeptLease {
     this.check();
   }
 
-  /** Notifies lock holders first, then the session's listeners. */
+  /** Ends the session locally. Notifies lock holders first, then the session's listeners. */
   #end(reason: Error, why: 'expired' | 'closed'): void {
     if (this.#ended.isOver) return;
     this.#timer?.cancel();

@@ -51,7 +51,7 @@ export interface Entry {
   keptUntil: number;
 }
 
-/** What both ways to send requests share. */
+/** The dependencies that `ReentrantSender` and `SeparateSender` share. */
 export interface SenderDeps extends RequestsDeps {
   readonly session: RequestsSession;
   readonly numbers: RequestNumbers;

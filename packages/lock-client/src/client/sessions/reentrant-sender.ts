@@ -32,7 +32,7 @@ export class ReentrantSender {
     });
   }
 
-  /** @returns the token, or undefined once this sender has stopped. */
+  /** Sends a request and waits for its grant. @returns the token, or undefined once this sender has stopped. */
   async acquire(entry: Entry, until: number, signal: AbortSignal | undefined): Promise<number | undefined> {
     using linked = new LinkedSignal(signal, this.#stopped);
     this.#watch.begin();
@@ -78,7 +78,7 @@ export class ReentrantSender {
     await calls.call(RELEASE, message, { signal: linked.signal, timeout });
   }
 
-  /** A hold granted before the watch started may have been broken without an event reaching this client. */
+  /** Verifies a hold granted before the watch started: it may have been broken without an event reaching the client. */
   verifyIfOld(entry: Entry): void {
     const { hold } = entry;
     if (hold !== undefined && hold.grantedToken <= this.#watch.beganAt && !entry.hasAskedToLeave)

@@ -1,7 +1,7 @@
 /** Assigns a session's request ids, and tracks which requests may still be retried. */
 export class RequestNumbers {
   #last = 0;
-  /** In ascending order. */
+  /** The requests that may still be retried, in ascending order. */
   readonly #open = new Set<number>();
 
   next(): number {

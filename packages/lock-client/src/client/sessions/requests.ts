@@ -58,7 +58,7 @@ export class Requests implements Holder {
     session.ended.add(() => this.#reentranceEnded.end(session.ended.reason));
   }
 
-  /** Call it when a response for this session has `separateRequests`. */
+  /** Switches to `SeparateSender`. Call it when a response for this session has `separateRequests`. */
   confirmSeparate(): void {
     if (this.#reentranceEnded.isOver) return;
     this.#sender = new SeparateSender(this.#deps);
@@ -69,13 +69,14 @@ export class Requests implements Holder {
     return this.#session.check();
   }
 
-  /** Those that are neither released nor known to be lost. */
+  /** The holds that are neither released nor known to be lost. */
   holds(): Hold[] {
     return [...this.#entries.values()].flatMap(({ hold }) => (hold?.isLost === false ? [hold] : []));
   }
 
   /**
-   * If this throws, nothing is held: a request that may be queued or granted is withdrawn in the background.
+   * Requests a hold. On failure, nothing is held: a request that may be queued or granted is withdrawn in the
+   * background.
    * @throws {LockError} such as `NotAcquiredError` if the wait times out; {RaftError} otherwise.
    */
   async acquire(name: string, want: Want, options: RequestOptions): Promise<Hold> {
@@ -100,12 +101,12 @@ export class Requests implements Holder {
     return signal?.aborted === true ? new AbortedError('unknown', signal.reason) : error;
   }
 
-  /** The service takes a session for one party of a barrier, at each cluster version. */
+  /** Whether a request must pass a gate. At every cluster version, a barrier counts a session as one party. */
   #needsGate({ within }: Want): boolean {
     return within === 'party' || (within !== 'free' && this.#sender instanceof ReentrantSender);
   }
 
-  /** @returns undefined if the gate has become needless meanwhile. */
+  /** Enters the gate of a name. @returns the function that leaves it, or undefined if it has become needless. */
   async #enterGate(name: string, want: Want, { until, signal }: WaitOptions): Promise<(() => void) | undefined> {
     let gate = this.#gates.get(name);
     if (gate === undefined) {
@@ -176,7 +177,7 @@ export class Requests implements Holder {
     entry.leaveGate?.();
   }
 
-  /** A timeout or abort ends the wait, but not the release. */
+  /** Releases a hold, and waits for the cluster. A timeout or abort ends the wait, but not the release. */
   async giveBack(hold: Hold, { signal, timeout = this.#deps.timeout }: ReleaseOptions): Promise<void> {
     const entry = this.#entries.get(hold.request);
     if (entry === undefined || this.#session.ended.isOver) return;

@@ -17,7 +17,7 @@ export class RequeuedCalls {
     return this.orders.size + this.#arrivals.length > 0;
   }
 
-  /** Call it once the call has its session. */
+  /** Resolves after the calls of this turn that have a lower `order`. Call it once the call has its session. */
   inOrder(order: number): Promise<void> {
     this.orders.delete(order);
     return new Promise((resume) => {

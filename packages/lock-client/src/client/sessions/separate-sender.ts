@@ -41,7 +41,7 @@ export class SeparateSender {
     if (deps.entries.size > 0) this.#beginPolling();
   }
 
-  /** The session must be alive. @returns the token. */
+  /** Submits a request and waits for its grant. The session must be alive. @returns the token. */
   acquire(entry: Entry, until: number, signal: AbortSignal | undefined): Promise<number> {
     const { clock, timeout } = this.#deps;
     this.#beginPolling();
@@ -151,7 +151,7 @@ export class SeparateSender {
     else this.#deps.onBroken(entry);
   }
 
-  /** The batch in flight may have been applied before the gap. Later ones cannot. */
+  /** Resubmits requests after the batch in flight, which, unlike later ones, may have been applied before the gap. */
   async #submitAgain(): Promise<void> {
     const { entries, numbers } = this.#deps;
     await this.#submitter.inFlight;

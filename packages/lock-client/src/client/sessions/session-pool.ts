@@ -34,7 +34,7 @@ export class SessionPool {
   /** Expired sessions whose work has ended, and whose close the cluster has not acknowledged. */
   readonly #unclosed = new Set<ClientSession>();
   #delay: Promise<void> | undefined;
-  /** The delays since a session was opened. */
+  /** The number of delays since a session was last opened. */
   #failures = 0;
   #order = 0;
   #opening = 0;
@@ -65,7 +65,7 @@ export class SessionPool {
     };
   }
 
-  /** The session would block other clients. If this attempt fails, the next `open` repeats it. */
+  /** Closes an expired session, which would block other clients. If this attempt fails, the next `open` repeats it. */
   async #afterExpiry(session: ClientSession, workEnded: Promise<void> | undefined): Promise<void> {
     await workEnded;
     this.#unclosed.add(session);
@@ -112,7 +112,7 @@ export class SessionPool {
     const { namespace, owner, grace = Math.floor(options.ttl / 2) } = options;
     const ttl = Math.min(options.ttl + grace, MAX_TTL_MS);
     const deadline = clock.now() + timeout;
-    // A request that is queued again must not meet its former self: a barrier would count both.
+    // A request that is queued again must not coexist with that of the expired session: a barrier would count both.
     if (this.#unclosed.size > 0)
       await raceAbort(Promise.all([...this.#unclosed].map((session) => this.#closeExpired(session))), signal);
     for (;;) {
@@ -163,7 +163,7 @@ export class SessionPool {
     if (this.#shared.get(key) === session) this.#shared.delete(key);
   }
 
-  /** Call it before a retry in a new session. New calls wait too, so they do not overtake those that are retried. */
+  /** Delays `open` before a retry in a new session. New calls wait too, so they do not overtake the retried ones. */
   delayOpening(): void {
     const { clock, calls } = this.deps;
     this.#delay ??= pause(clock, ++this.#failures, calls.closed.signal).then(() => (this.#delay = undefined));
@@ -186,7 +186,7 @@ export class SessionPool {
     await this.#waitForBackground(deadline);
   }
 
-  /** Sessions that ended earlier may still be closing. They would keep their locks if the connection closed first. */
+  /** Waits for ended sessions that are still closing. They would keep their locks if the connection closed first. */
   async #waitForBackground(deadline: number): Promise<void> {
     const { clock } = this.deps;
     const remaining = deadline - clock.now();

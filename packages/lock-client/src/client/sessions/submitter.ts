@@ -19,7 +19,7 @@ export interface Submission {
   readonly operation: proto.Operation.$Properties;
   readonly order: number;
   readonly onResult: (result: proto.OperationResult.$Properties) => void;
-  /** Gets an error that a retry would not mend. The operation may have had its effect. */
+  /** Called with an error that a retry would not fix. The operation may have had its effect. */
   readonly onError: (error: unknown) => void;
 }
 

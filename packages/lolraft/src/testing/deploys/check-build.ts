@@ -41,8 +41,8 @@ export async function migrateAndCheck(
 }
 
 /**
- * In a cluster, timers and effects that a build cannot run wait for another build.
- * @param old those that it could not run either do not count.
+ * Checks that the build can run the stored timers and effects. In a cluster, they would wait for another build.
+ * @param old the previous build. Tasks that it could not run either do not count.
  * @throws {AppTestError} `MIGRATION_FAILED`
  */
 export function checkWaitingTasks({ app, machine }: StateCopy, old: DeclaredApp | undefined): void {

@@ -54,7 +54,10 @@ export class DeployTrial {
     return reports;
   }
 
-  /** @param next has `state` after its migrations. In a rollback, it is the older build. */
+  /**
+   * Checks that the older build works on the migrated data.
+   * @param next has `state` after its migrations. In a rollback, it is the older build.
+   */
   async #checkOlderBuild(next: StateCopy, old: DeclaredApp, state: Buffer, options: TrialOptions): Promise<void> {
     const { isBehind } = next.plan;
     await using other = new StateCopy(isBehind ? (this.#newest ?? old) : old, options);

@@ -1,8 +1,8 @@
 // Results may be random, and a migration may change values. So this compares no outcomes: it finds the properties that
 // the migrations have removed or given another type, and watches whether old code uses them.
-import { decode, errorMessage, fieldsOf, isBug } from '@lolraft/app/internal';
+import { decode, errorMessage, fieldsOf, isBug, kindOf } from '@lolraft/app/internal';
 import { functionOf, intercept, type Probe } from './probe.js';
-import { objectsIn, Traps, typeName } from './properties.js';
+import { objectsIn, Traps } from './properties.js';
 import type { StateCopy } from './state-copy.js';
 import type { Call } from './used-calls.js';
 
@@ -22,13 +22,13 @@ function lossesOf(before: object, after: object, known: readonly Loss[]): Loss[]
     ids.add(id);
     for (const [name, value] of Object.entries(object))
       if (value !== undefined)
-        types.set(`${path}.${name}`, (types.get(`${path}.${name}`) ?? new Set<string>()).add(typeName(value)));
+        types.set(`${path}.${name}`, (types.get(`${path}.${name}`) ?? new Set<string>()).add(kindOf(value)));
   }
   const losses = new Map<string, Loss>();
   // A deleted row says nothing about the schema.
   for (const { object, path, id } of objectsIn(before))
     for (const [name, value] of ids.has(id) ? Object.entries(object) : []) {
-      const [type, now] = [typeName(value), [...(types.get(`${path}.${name}`) ?? [])]];
+      const [type, now] = [kindOf(value), [...(types.get(`${path}.${name}`) ?? [])]];
       // Any type may be nullable.
       const newType = now.find((each) => each !== 'Null');
       const isLost =
@@ -98,7 +98,7 @@ async function watch(
     for (const [object, { path, name, type, newType }] of affected(state)) {
       const value: unknown = Object.getOwnPropertyDescriptor(object, name)?.value;
       if (newType === undefined && value !== undefined) found.push(`writes ${path}.${name}, which is gone`);
-      else if (typeName(value) === type) found.push(`writes ${path}.${name} as ${type}, which is now ${newType}`);
+      else if (kindOf(value) === type) found.push(`writes ${path}.${name} as ${type}, which is now ${newType}`);
     }
     // A build may pass on a row with a property that it no longer knows.
     const declared = fieldsOf({ state: app.state() }, Infinity);

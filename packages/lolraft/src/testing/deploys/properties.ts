@@ -28,11 +28,6 @@ function itemsOf(value: object): Iterable<readonly [unknown, unknown]> {
   return items.map((item, position) => [`${position} of ${items.length}`, item]);
 }
 
-/** Such as `Number`, `Null` or `Table`. */
-export function typeName(value: unknown): string {
-  return value instanceof Table ? 'Table' : Object.prototype.toString.call(value).slice('[object '.length, -1);
-}
-
 /** Notices the use of properties that objects have lost. Unlike a proxy, it works with `structuredClone`. */
 export class Traps {
   readonly #names = new Map<object, Map<string, string>>();

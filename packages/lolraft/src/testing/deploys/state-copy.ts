@@ -15,7 +15,7 @@ import type { Call } from './used-calls.js';
 
 export interface CopyOptions {
   readonly sqlite: string | undefined;
-  /** Milliseconds since 1970. */
+  /** The date of the copy's clock, in milliseconds since 1970. */
   readonly now: number;
   /** Whether migrations run once for each shard key. */
   readonly isSharded?: boolean;
@@ -81,7 +81,7 @@ export class StateCopy implements AsyncDisposable {
     }
   }
 
-  /** For a state in memory. */
+  /** Calls `use` with a read-only view of a state in memory. */
   read<T>(use: (state: Record<string, unknown>) => T): T {
     const transaction = new Transaction(this.machine.state, 'read');
     try {

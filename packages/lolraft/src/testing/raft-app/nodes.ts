@@ -18,11 +18,11 @@ type SetUp = (node: RaftNode<unknown, unknown>) => void;
 export class RaftAppNodes extends NodeSet<Replica> {
   /** Makes the app of each node that starts from now on. */
   build: Build;
-  /** Closed before the nodes. */
+  /** The clients to close before the nodes. */
   readonly clients = new Set<{ close(): Promise<void> }>();
   readonly #loop: EventLoop;
   readonly #timeout: number;
-  /** It exists only if an instance uses its `folder`. */
+  /** The parent of the instances' folders. It exists only if an instance uses its `folder`. */
   readonly #folder = path.join(tmpdir(), `lolraft-test-${randomUUID()}`);
   readonly #check = new ReplicaCheck(async (label, build) => {
     await rm(path.join(this.#folder, 'restored'), { recursive: true, force: true });
@@ -53,12 +53,12 @@ export class RaftAppNodes extends NodeSet<Replica> {
     this.#failedWork ??= new AppTestError('NODE_FAILED', message, { cause });
   }
 
-  /** Resolves once a caller has let the clock run for so long. */
+  /** Resolves once a caller has let the clock run for `milliseconds`. */
   sleep(milliseconds: number): Promise<void> {
     return new Promise((resolve) => void this.clock.setTimer(milliseconds, resolve));
   }
 
-  /** Runs a call of a client, and then the checks. @param query that of a read. */
+  /** Runs a call of a client, and then the checks. @param query the query, if the call is a read. */
   async call<T>(send: () => Promise<T>, query?: Uint8Array): Promise<T> {
     const [result] = await this.step(() => this.run(Promise.allSettled([send()])));
     await this.verify(query);
@@ -88,7 +88,7 @@ export class RaftAppNodes extends NodeSet<Replica> {
   /** Runs `work` as a step, after all previously queued work. */
   exclusive(work: () => Promise<void>): Promise<void> {
     const result = this.#queue.then(() => this.step(work));
-    // The caller gets the error.
+    // The queue ignores a failure, because the caller gets the error.
     this.#queue = Promise.allSettled([result]);
     return result;
   }

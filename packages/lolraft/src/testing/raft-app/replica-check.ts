@@ -21,7 +21,7 @@ export type Build = RaftAppFactory<unknown, unknown, unknown, unknown, GroupCont
 
 /** One instance of the app. */
 export interface Replica {
-  /** Says how it got its state. */
+  /** Says how the instance got its state. */
   readonly label: string;
   readonly app: RaftApp;
   readonly build: Build;
@@ -33,7 +33,7 @@ interface Value {
   readonly label: string;
   readonly format: unknown;
   readonly bytes: Buffer;
-  /** If present, it is compared instead of the bytes. */
+  /** The hash of the value. If present, it is compared instead of the bytes. */
   readonly hash?: number;
 }
 
@@ -58,7 +58,7 @@ export class ReplicaCheck {
   readonly #pending: AppliedCommand[] = [];
   #last: AppliedCommand | undefined;
   #restored: Replica | undefined;
-  /** What that instance has installed. */
+  /** The snapshot that the restored instance has installed. */
   #snapshot: StoredSnapshot | undefined;
   #difference: AppTestError | undefined;
 
@@ -150,7 +150,7 @@ async function readOnce(source: SnapshotSource): Promise<Buffer> {
   }
 }
 
-/** Empty if the app offers no bytes to compare. */
+/** The state of an instance, as a list of one value. Empty if the app offers no bytes to compare. */
 async function stateOf({ app, label }: Replica): Promise<Value[]> {
   const { comparison, version = 0 } = app;
   const view = comparison?.state?.() ?? (comparison?.snapshots === false ? undefined : app.snapshot?.());

@@ -17,6 +17,8 @@ import { callTable, errorTable, groupTable, memberTable, moveTable, shardTable, 
 
 export interface PageContent {
   readonly node: string;
+  /** The status pages of the other members, for a reader who has lost this one. */
+  readonly otherPages: readonly { readonly id: string; readonly url: string }[];
   readonly cluster: string | undefined;
   readonly report: ClusterReport;
   readonly charts: readonly Chart[];
@@ -51,7 +53,7 @@ export function pageHeaders(): Record<string, string> {
 }
 
 /** The page names no path, so it works under any prefix. `main` always has the same children, as `refresh` needs. */
-export function renderPage({ node, cluster, report, charts, page: wanted, time }: PageContent): string {
+export function renderPage({ node, otherPages, cluster, report, charts, page: wanted, time }: PageContent): string {
   const { summary, members, shards = [], groups = [], moves = [], notes = [], app } = report;
   const { calls = [], errors = [], tasks = [] } = app ?? {};
   const merged = mergeProblems(report.problems);
@@ -85,6 +87,7 @@ export function renderPage({ node, cluster, report, charts, page: wanted, time }
   <div id="lost" class="banner error" role="alert">
     <h1>No connection to ${node}</h1>
     <p>The data below is out of date. This page keeps trying. Other nodes may still serve their pages.</p>
+    ${otherPages.length > 0 && html`<p>Try${otherPages.map(({ id, url }) => html` <a href="${url}">${id}</a>`)}</p>`}
     <small id="reason"></small>
   </div>
   <div id="paused" class="banner unknown"><h1>Updating&hellip;</h1></div>

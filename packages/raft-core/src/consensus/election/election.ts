@@ -71,14 +71,14 @@ function isSticky(s: ConsensusState, candidate: NodeId): boolean {
   if (s.role === 'leader') return true;
   // The leader's host vouches for it. But a leader that campaigns has evidently stepped down.
   if (s.atRest && s.leader !== candidate) return true;
-  // This also ends a promise from before the restart: the node has since found the leader and lost it.
+  // A lost leader also ends a promise from before the restart: the node has since found the leader and lost it.
   if (s.leaderLost && !s.settings.leases) return false;
   if (s.leaderContact !== undefined && s.now - s.leaderContact < electionTimeoutMin) return true;
   // No promise can have been made in term 0.
   return s.term > 0 && s.now - s.startedAt < electionTimeoutMin && !isLeaderless(s);
 }
 
-/** Raft §5.4.1: lexicographic, last term first. */
+/** Whether a candidate's log is at least as new as this one: by last term, then by last index (Raft §5.4.1). */
 function isUpToDate(s: ConsensusState, lastTerm: number, lastIndex: number): boolean {
   // A candidate that lacks committed entries is behind, whatever its last term.
   if (lastIndex < s.commitIndex) return false;
@@ -159,7 +159,7 @@ function startPreVote(s: ConsensusState): void {
   for (const { id } of s.others()) requestPreVote(s, id);
 }
 
-/** The request also carries this node's view of both seats, and the response carries the receiver's view. */
+/** Requests a pre-vote. The request carries this node's view of both seats, and the response the receiver's. */
 export function requestPreVote(s: ConsensusState, to: NodeId): void {
   const { lastIndex, lastTerm } = s.log;
   const store = s.peerStores.get(to);
@@ -167,7 +167,7 @@ export function requestPreVote(s: ConsensusState, to: NodeId): void {
   s.send(to, { type: 'preVoteRequest', term: s.term + 1, lastIndex, lastTerm, ...seatInfoFor(s, to), ...binding });
 }
 
-/** The pre-vote is won. A candidate needs a bootstrap record (rule 21). */
+/** Campaigns after a won pre-vote, if this node has or can propose a bootstrap record (rule 21). */
 function campaignIfAllowed(s: ConsensusState): boolean {
   const proposed = proposeRecord(s);
   if (proposed === undefined && !hasRecord(s)) return false;
@@ -175,7 +175,7 @@ function campaignIfAllowed(s: ConsensusState): boolean {
   return true;
 }
 
-/** Raft §5.2. The self-vote counts, and the requests are sent, only once that vote is durable. */
+/** Starts an election (Raft §5.2). The self-vote counts, and the requests are sent, only once that vote is durable. */
 function campaign(s: ConsensusState, transfer: boolean, proposed?: Configuration): void {
   // As leader, this node would commit a raise of the app's version that its build lacks.
   checkAppVersion(s.configuration, s.identity.appVersion);
@@ -227,7 +227,7 @@ function isEligible(s: ConsensusState, candidate: SeatInfo): boolean {
   return mayVoteFor(s, candidate) || areBothEmpty(s, candidate);
 }
 
-/** A node with the record is not empty, even if the record does not bind its store. */
+/** The seat that this node reports. With a bootstrap record it is not empty, even if its store is not bound. */
 function standingOf(s: ConsensusState): Seat {
   const seat = ownSeat(s);
   return seat === 'none' && hasRecord(s) ? 'offered' : seat;
@@ -288,8 +288,8 @@ export function onPreVoteReply(s: ConsensusState, from: NodeId, m: PreVoteReply)
 }
 
 /**
- * Raft §5.2 and §5.4.1, with leader stickiness (thesis §4.2.3). The response does not depend on membership in the
- * local configuration (rule 8).
+ * Grants or refuses a vote (Raft §5.2 and §5.4.1), with leader stickiness (thesis §4.2.3). The response does not depend
+ * on membership in the local configuration (rule 8).
  */
 export function onVoteRequest(s: ConsensusState, from: NodeId, m: VoteRequest): void {
   wakePeer(s, from);

@@ -32,7 +32,7 @@ export function areBothEmpty(s: ConsensusState, { standing = 'none' }: SeatInfo)
   return isPending(s) && standing === 'none';
 }
 
-/** The record, as soon as every member has granted the pre-vote. A node with entries needs only a majority. */
+/** The bootstrap record, once every member has granted the pre-vote. A node with entries needs only a majority. */
 export function proposeRecord(s: ConsensusState): Configuration | undefined {
   if (hasRecord(s)) return undefined;
   const areAllEmpty = membersOf(s.configuration).every(({ id }) => s.votes.get(id) === true);

@@ -22,7 +22,7 @@ export function mayVoteFor(s: ConsensusState, { seat }: SeatInfo): boolean {
   return hasRecord(s) || hasEntries(s) || seat === 'offered' || seat === 'taken';
 }
 
-/** The record, if a new leader has yet to append it: the other members may not have it. */
+/** The bootstrap record, if a new leader has yet to append it: the other members may not have it. */
 export function recordToAppend(s: ConsensusState): Configuration | undefined {
   if (!hasRecord(s)) return s.proposedRecord ?? s.configuration;
   return s.configurations.current.index === 0 ? s.configuration : undefined;

@@ -21,7 +21,7 @@ export function withKnownStores(
   lost: ReadonlyMap<NodeId, StoreId> | undefined,
 ): Configuration {
   let bound = configuration;
-  // This runs after every input while a member is unbound, so iterate the lists without merging them.
+  // This function runs after every input while a member is unbound, so iterate the lists without merging them.
   for (const list of [configuration.voters, configuration.outgoing, configuration.learners])
     for (const { id, store } of list) {
       // Bind a peer only after it has responded as a follower. A peer with a seat in another cluster never does so.
@@ -73,8 +73,8 @@ export function refuseOutdated(s: ConsensusState, peer: NodeId): void {
 }
 
 /**
- * Each node sees the other's directory as an old copy. Neither knows which side has the originals, so neither stops: a
- * copy must not stop an original.
+ * Reports that two nodes see each other's directory as an old copy. Neither knows which side has the originals, so
+ * neither stops: a copy must not stop an original.
  */
 export function reportMutualRefusal(s: ConsensusState, peer: NodeId): void {
   const why = withReason(

@@ -91,7 +91,7 @@ export class RaftLog {
     return this.#durableIndex;
   }
 
-  /** Undefined below the base and above the last entry. */
+  /** The term of the entry at `index`. Undefined below the base and above the last entry. */
   termAt(index: number): number | undefined {
     if (index > this.#lastIndex || index < this.#baseIndex) return undefined;
     let low = 0;

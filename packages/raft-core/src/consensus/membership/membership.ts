@@ -162,7 +162,7 @@ function stepTowards(s: ConsensusState, l: Leadership, from: Configuration): Con
   }
 }
 
-/** Appends nothing during a leadership transfer (rule 12). This leader or the next one re-evaluates the step later. */
+/** Appends a configuration, except during a transfer (rule 12): this leader or the next re-evaluates the step later. */
 function append(s: ConsensusState, l: Leadership, configuration: Configuration): void {
   if (l.transfer !== undefined) return;
   appendAsLeader(s, l, EntryDraft.of([configurationEntry(dated(s, configuration))]));

@@ -14,7 +14,7 @@ import { hasEntries } from '../identity/bootstrap.js';
 import type { ConsensusState } from '../state.js';
 
 /**
- * The only automatic raise. It changes no voter, so its entry needs no earlier commit (rule 7).
+ * The only automatic raise of the cluster version. It changes no voter, so its entry needs no earlier commit (rule 7).
  * @param wanted A version above the floor that the group should have.
  * @returns `configuration` itself, if that needs no raise.
  */

@@ -18,7 +18,7 @@ export interface Leaving {
   readonly member: Member;
   /** Index of the configuration that removed the member. */
   readonly index: number;
-  /** When the leader gives up. */
+  /** When the leader stops trying to notify the member. */
   readonly until: number;
   /** The heartbeat round that notified the member. */
   toldRound: number | undefined;
@@ -59,7 +59,7 @@ export class Progress {
   readonly phi: PhiDetector;
   /** The newest heartbeat round that the peer has acknowledged. */
   ackedRound = 0;
-  /** When that round began on the leader's clock, or slightly earlier. */
+  /** When `ackedRound` began on the leader's clock, or slightly earlier. */
   ackedRoundBegan = -Infinity;
   /** Whether the peer could serve as leader: see `HeartbeatReply.lacksState`. Undefined until it has reported that. */
   hasState: boolean | undefined;

@@ -191,7 +191,7 @@ export function heartbeatFastestQuorum(s: ConsensusState, l: Leadership): void {
   l.askAllAt = s.now + s.options.heartbeatInterval / READ_FALLBACK_DIVISOR;
 }
 
-/** The commit index is capped at the receiver's match index (rule 5). */
+/** Sends one heartbeat. Its commit index is capped at the receiver's match index (rule 5). */
 function sendHeartbeat(s: ConsensusState, l: Leadership, to: NodeId, p: Progress, mayRest: boolean): void {
   const commit = Math.min(p.matchIndex, s.commitIndex);
   p.commitSent = Math.max(p.commitSent, commit);
@@ -282,9 +282,9 @@ function onRejected(
 }
 
 /**
- * Also recovers from lost messages: a follower that responds to heartbeats but not to earlier appends is probed again.
- * So is one that applies nothing: a replica that has restarted on an open connection commits only after an append.
- * Returns whether a newer round was acknowledged.
+ * Handles a heartbeat response, and recovers from lost messages: a follower that responds to heartbeats but not to
+ * earlier appends is probed again. So is one that applies nothing: a replica that has restarted on an open connection
+ * commits only after an append. Returns whether a newer round was acknowledged.
  */
 export function onHeartbeatReply(s: ConsensusState, l: Leadership, from: NodeId, m: HeartbeatReply): boolean {
   const p = l.peers.get(from);
@@ -338,7 +338,7 @@ export function onPeerDown(s: ConsensusState, l: Leadership, peer: NodeId): void
   if (p === undefined) return;
   p.rouse(s.now);
   p.isCompanion = false;
-  // Not in `onPeerUp`, which a peer with an empty disk does not reach. It needs heartbeats until it is renewed.
+  // A peer with an empty disk needs heartbeats until it is renewed. It does not reach `onPeerUp`, so clear this here.
   p.isSilent = false;
   p.toProbe(s.log.lastIndex + 1);
   markProbeSent(s, l, p);

@@ -15,7 +15,7 @@ const ERROR_PREFIX = new Uint8Array([0xff, 0xfe, ...encoder.encode('lol app erro
  */
 const UNKNOWN_OUTCOME = '\uFEFF';
 
-/** Stands between the message and the data. UTF-8 never has this byte. */
+/** The byte that separates an error's message from its data. UTF-8 never has this byte. */
 const DATA_MARK = 0xff;
 
 /** Encodes an app error as a command's response, without details or data. The bytes are the same on every replica. */
@@ -27,7 +27,7 @@ export function encodeError({ appCode, message, outcome }: AppError): Uint8Array
   return bytes;
 }
 
-/** Only for a client that has asked for the data: older ones would take it for a part of the message. */
+/** Encodes an error with its data, only for a client that asks: older ones would take the data for message text. */
 export function encodeErrorWithData(error: AppError): Uint8Array {
   const plain = encodeError(error);
   return error.data === undefined ? plain : Uint8Array.from([...plain, DATA_MARK, ...error.details]);

@@ -17,7 +17,7 @@ import type { RaftApp } from '../../ports/app.js';
 import type { MountedService } from '../../ports/mounted-service.js';
 import type { HostServices } from '../host/host-services.js';
 
-/** Read it only once, before `install`: an app may use the name for something else, such as a counter. */
+/** The app's `version`. Read it only once, before `install`: an app may use the name otherwise, as for a counter. */
 export function statedVersionOf({ version = 0 }: Pick<RaftApp, 'version'>): number {
   if (isAppVersion(version)) return version;
   warnOnce(
@@ -38,7 +38,7 @@ interface RaiseDeps {
   readonly consensus: Consensus;
 }
 
-/** Rule 2, at the leader. @throws {RaftError} */
+/** Rule 2: the leader checks that every member responds and states `version` or higher. @throws {RaftError} */
 export async function checkAppVersionRaise({ id: group, host, consensus }: RaiseDeps, version: number): Promise<void> {
   checkWantedAppVersion(version);
   const { configuration, identity, options } = consensus.state;

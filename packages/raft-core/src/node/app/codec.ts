@@ -1,5 +1,6 @@
 import { hasMethods } from '../../input/option-rules.js';
 import { warnOnce } from '../../internal/warn-once.js';
+import { copyBytes } from '../../model/copy-bytes.js';
 import { InvalidArgumentError } from '../../model/errors.js';
 import { unwrapResponse } from './app-responses.js';
 
@@ -15,6 +16,11 @@ export interface AppCodec<C, R, Q = C, A = R> {
   readonly response: Codec<R>;
   readonly query: Codec<Q>;
   readonly answer: Codec<A>;
+}
+
+/** Encodes into bytes that stay as they are, although a user's codec may reuse its buffer for the next value. */
+export function encodeOwn<T>(codec: Codec<T>, value: T): Uint8Array {
+  return copyBytes(codec.encode(value), "the result of a codec's encode");
 }
 
 function json<T>(): Codec<T> {
@@ -71,7 +77,7 @@ export function codecOf<C, R, Q, A>(app: { readonly codec?: AppCodec<C, R, Q, A>
   const codec = app.codec ?? bytes;
   // An app that is only written or only read may lack the other parts.
   if (hasMethods(codec.command, 'encode') || hasMethods(codec.query, 'encode')) return codec;
-  // A `RaftApp` may have a member of that name for its own purposes.
+  // A `RaftApp` may have a member named `codec` for its own purposes.
   warnOnce("the node ignores the app's codec", 'give it command, response, query and answer, or rename it');
   return bytes;
 }

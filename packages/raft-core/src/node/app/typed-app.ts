@@ -1,3 +1,4 @@
+import { typeName } from '../../internal/is-bytes.js';
 import { AppError, AppFailedError, InvalidArgumentError } from '../../model/errors.js';
 import type {
   AppComparison,
@@ -13,7 +14,8 @@ import type { DurableState } from '../../ports/durable-state.js';
 import type { MountedService } from '../../ports/mounted-service.js';
 import type { AccessRole } from '../../model/access.js';
 import { encodeError, isError, unwrapResponse } from './app-responses.js';
-import type { AppCodec } from './codec.js';
+import { type AppCodec, encodeOwn } from './codec.js';
+import { badResponse } from './own-response.js';
 import { wrapApp, type WrapRules } from './wrap-app.js';
 
 /** A command's index, term and log time, which are the same on every replica. */
@@ -70,6 +72,7 @@ export const TYPED_APP_RULES = {
   comparison: 'forward',
   durableState: 'forward',
   isRefusal: 'unsupported',
+  hasNewResponses: 'unsupported',
   applyInSteps: 'unsupported',
   queryInSteps: 'unsupported',
   queryWithDeadline: 'unsupported',
@@ -102,6 +105,7 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
     for await (const batch of batches) yield batch.map(decode);
   }
   const { command, response, query, answer } = codec;
+  const encodeAnswer = (value: A): Uint8Array => encodeOwn(answer, value);
   const rules: WrapRules<typeof app> = {
     ...TYPED_APP_RULES,
     fold: (fold) => (old, commands) => fold(old, decodeAll(commands)),
@@ -128,9 +132,7 @@ export function typedApp<C, R, Q, A>(app: TypedApp<C, R, Q, A>, codec: AppCodec<
       }),
     query: (request) => {
       const result = app.query(codec.query.decode(request));
-      return result instanceof Promise
-        ? result.then((value) => codec.answer.encode(value))
-        : codec.answer.encode(result);
+      return result instanceof Promise ? result.then(encodeAnswer) : encodeAnswer(result);
     },
     isRefusal: isError,
     install: (snapshot) => app.install(snapshot),
@@ -164,11 +166,9 @@ function applyAndEncode<R>(apply: () => R, codec: Pick<AppCodec<unknown, R>, 're
     );
   }
   try {
-    return codec.response.encode(result);
+    return encodeOwn(codec.response, result);
   } catch {
-    return encodeError(
-      new AppError('BAD_ANSWER', 'the command was applied, but its answer cannot be encoded', HAS_RUN),
-    );
+    return encodeError(badResponse('the command was applied, but its answer cannot be encoded'));
   }
 }
 
@@ -188,7 +188,7 @@ export function checkAppMethods(app: object, needed: readonly string[] = ['apply
   for (const name of needed)
     if (typeof methods[name] !== 'function') throw new InvalidArgumentError(`the app has no method ${name}`);
   for (const name of SYNCHRONOUS) {
-    const kind = Object.prototype.toString.call(methods[name]).slice('[object '.length, -1);
+    const kind = typeName(methods[name]);
     if (kind !== 'Function' && kind !== 'Undefined')
       throw new InvalidArgumentError(
         `${name} of the app is ${article(kind)}: it has to be a plain function that returns at once`,

@@ -14,7 +14,7 @@ export interface MemberOption {
   readonly id: string;
   readonly address: string;
   /**
-   * The id of its data directory (`StoredState.store`), for every member or for none. Members with stores are a
+   * The id of the data directory (`StoredState.store`), for every member or for none. Members with stores are a
    * bootstrap record: the group waits for no absent member, and a lost directory never bootstraps it again.
    */
   readonly initialStore?: string | undefined;
@@ -34,9 +34,9 @@ export interface ClusterName {
 }
 
 /**
- * 128 bits of SHA-256 over the name, the token and the ids of the initial members. Nodes with the same settings agree
- * on it without communicating, and a node of another cluster is refused at the handshake (rule 19). `restored` is the
- * digest of the snapshots that the cluster bootstraps from.
+ * A cluster's id: 128 bits of SHA-256 over the name, the token and the ids of the initial members. Nodes with the same
+ * settings agree on it without communicating, and a node of another cluster is refused at the handshake (rule 19).
+ * `restored` is the digest of the snapshots that the cluster bootstraps from.
  */
 export function clusterIdOf(cluster: ClusterName, members: readonly MemberOption[], restored?: string): ClusterId {
   const ids = members.map((m) => m.id).sort();
@@ -49,7 +49,7 @@ export function isBootstrapRecord(members: readonly MemberOption[]): boolean {
   return members.some(({ initialStore }) => initialStore !== undefined);
 }
 
-/** Subsets are not searched for longer member lists. */
+/** The longest member list whose subsets `initialMembersOf` searches. */
 const MAX_SUBSET_MEMBERS = 12;
 
 /**

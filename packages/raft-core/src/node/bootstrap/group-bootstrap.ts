@@ -110,7 +110,7 @@ export function initialConfigurationOf(
     throw new InvalidArgumentError(
       `${id} is not among the initial members of group ${name}: create it on those, or join it with initial 'existing'`,
     );
-  // At cluster bootstrap, members with different snapshots get different cluster ids. There is no such check here.
+  // At cluster bootstrap, members with different snapshots get different cluster ids. A new group has no such check.
   if (restore !== undefined && members.length > 1 && !isBootstrapRecord(members))
     throw new InvalidArgumentError(`restore group ${name} on one host, and add the others as members`);
   checkAddresses(id, members, transport);

@@ -16,6 +16,6 @@ export interface InitHooks {
   /** Called on each member before a cluster without a backup is created. @throws {RaftError} to refuse that. */
   checkEmpty(request: InitRequest): Promise<void>;
   onListening(node: WaitingControl): void;
-  /** Why the node creates no cluster, for those who call it. Undefined if it only waits for `init`. */
+  /** Why the node creates no cluster, as its callers are told. Undefined if it only waits for `init`. */
   whyWaiting?(): string | undefined;
 }

@@ -11,31 +11,31 @@ export const NO_CLUSTER = '0'.repeat(32);
 export interface WaitingNode {
   readonly id: string;
   readonly store: string;
-  /** The name of the cluster in its options; empty without one. */
+  /** The name of the cluster in the node's options; empty without one. */
   readonly name: string;
-  /** The group by which it finds its cluster. */
+  /** The group by which the node finds its cluster. */
   readonly group: string;
-  /** The ids of the initial members in its options, sorted. */
+  /** The ids of the initial members in the node's options, sorted. */
   readonly members: readonly string[];
-  /** The digest of the backup that it would begin with; empty without one. */
+  /** The digest of the backup that the node would begin with; empty without one. */
   readonly restored: string;
-  /** The id that the cluster must have, if its options name one. */
+  /** The id that the cluster must have, if the node's options name one. */
   readonly clusterId?: string | undefined;
-  /** The address at which it has just reached the calling member. */
+  /** The address at which the node has just reached the calling member. */
   readonly callerAddress?: string | undefined;
-  /** Whether its cluster can begin with a backup that a client sends. */
+  /** Whether the node's cluster can begin with a backup that a client sends. */
   readonly acceptsBackup?: boolean | undefined;
-  /** Whether options for the restore may come before that backup. */
+  /** Whether options for the restore may come before a backup that a client sends. */
   readonly acceptsRequest?: boolean | undefined;
-  /** Whether it has an archive, which `CheckArchive` reads. */
+  /** Whether the node has an archive, which `CheckArchive` reads. */
   readonly hasArchive?: boolean | undefined;
-  /** The highest cluster version that its build supports. Absent: the floor. */
+  /** The highest cluster version that the node's build supports. Absent: the floor. */
   readonly maxVersion?: number | undefined;
-  /** When its certificate became valid, in milliseconds since 1970. */
+  /** When the node's certificate became valid, in milliseconds since 1970. */
   readonly certificateDate?: number | undefined;
-  /** The method that it is running: `Init` or `Restore`. */
+  /** The method that the node is running: `Init` or `Restore`. */
   readonly running?: string | undefined;
-  /** The cluster to which an interrupted bootstrap has bound its storage. */
+  /** The cluster to which an interrupted bootstrap has bound the node's storage. */
   readonly boundTo?: string | undefined;
 }
 
@@ -111,7 +111,7 @@ export interface InitRequest {
 const SKIP_UNREADABLE_ARCHIVE = 'skip-unreadable-archive';
 const MAX_VERSION = 'max-version';
 
-/** On the wire it is the query of a URL. */
+/** Encodes the request for the wire, like the query of a URL. */
 function encodeInitRequest({ skipsUnreadableArchive, maxVersion }: InitRequest): string {
   const fields = [
     skipsUnreadableArchive === true ? SKIP_UNREADABLE_ARCHIVE : '',
@@ -166,7 +166,7 @@ export function encodeRestoreResult({ clusterId, index, warnings }: RestoreResul
   return new TextEncoder().encode([clusterId, index, ...warnings].join('\n'));
 }
 
-/** Undefined for the first response, which is empty. */
+/** Decodes a response to `Restore`. Undefined for the first one, which is empty. */
 export function decodeRestoreResult(bytes: Uint8Array): RestoreResult | undefined {
   const [clusterId = '', index, ...warnings] = new TextDecoder().decode(bytes).split('\n');
   return index === undefined ? undefined : { clusterId, index: Number(index), warnings };

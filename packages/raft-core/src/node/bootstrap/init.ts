@@ -193,11 +193,11 @@ class InitWaiter {
    * Connected nodes with the wanted cluster id, and whether each was reported. Used only if this node has a backup.
    */
   readonly #connected = new Map<string, boolean>();
-  /** Why the last search at a member has failed, although that runs. */
+  /** Why the last search at a member has failed, although that member runs. */
   readonly #refusals = new Map<string, Failure>();
-  /** The members whose cluster the last search has refused, and why. Unlike a conflict, it ends when they stop. */
+  /** The members whose cluster the last search has refused, and why. Unlike a conflict, this ends when they stop. */
   readonly #unjoinable = new Map<string, string>();
-  /** By then, the nodes of a cluster that knows this address have dialled it. */
+  /** The time by which the nodes of a cluster that knows this node's address have dialled it. */
   #listenUntil = Infinity;
   #result: Initialized | undefined;
   /** The requests that are under way, or have created the cluster: one `Restore`, or any number of `Init`. */
@@ -488,7 +488,10 @@ class InitWaiter {
     }
   }
 
-  /** A member may have got the command a moment ago, or get it while this node collects the stores. */
+  /**
+   * Finds an existing cluster, or else calls `create`. Another member may have got the command a moment ago, or get it
+   * while this node collects the stores.
+   */
   async #findOr<T>(create: () => Promise<T>): Promise<Initialized | T> {
     const find = async (): Promise<Initialized | undefined> => {
       const others = [...this.#conflicts.values()].flatMap(({ peer }) => (this.#peers.includes(peer) ? [] : peer));
@@ -507,7 +510,7 @@ class InitWaiter {
     }
   }
 
-  /** The caller is the member that has the command. This node must reach it, to find the cluster there afterwards. */
+  /** Describes this node to the member with the command. It must reach that member, to find the cluster there later. */
   async #describeOwn(request: string): Promise<Uint8Array> {
     const [, caller, space = 0] = /^(\S+)(?: (\d{1,15}))?$/.exec(request) ?? [];
     const member = this.#peers.find(({ id }) => id === caller);
@@ -525,12 +528,12 @@ class InitWaiter {
     return encodeWaitingNode({ ...this.#present(), callerAddress: member?.address, running: this.#running[0] });
   }
 
-  /** The certificate may be replaced during the wait. */
+  /** This node's current description. Its certificate may be replaced during the wait. */
   #present(): WaitingNode {
     return { ...this.#own, certificateDate: this.#options.certificateDate?.() };
   }
 
-  /** The group is stored only after `Init` has responded, so a full disk must be found before. */
+  /** Checks the free space. The group is stored only after `Init` has responded, which is too late for that. */
   async #checkSpace(bytes: number): Promise<void> {
     await this.#options.storage.checkSpace?.(bytes).catch((error: unknown) => {
       if (!(error instanceof StorageFullError)) throw error;
@@ -576,7 +579,7 @@ class InitWaiter {
       if (!(error instanceof RaftError)) throw error;
       if (error instanceof IdentityMismatchError) this.#unjoinable.set(peer.id, error.message);
       else this.#unjoinable.delete(peer.id);
-      // Otherwise the member is down, or waits too.
+      // Any error but a denial or a protocol error means that the member is down, or waits too.
       if ((isDenial(error) || error instanceof ProtocolError) && this.#peers.includes(peer)) {
         const refusal = readFailure(error);
         if (this.#refusals.get(peer.id)?.message !== error.message)
@@ -621,7 +624,10 @@ class InitWaiter {
     return nodes;
   }
 
-  /** The cluster id is a hash of the stores, so it is random, and two commands at different members agree on it. */
+  /**
+   * Builds the bootstrap record. The cluster id is a hash of the stores, so it is random, and two commands at different
+   * members agree on it.
+   */
   #record(nodes: readonly WaitingNode[], request: InitRequest, sent?: SentBackup): Initialized {
     const { members, clusterId: wanted } = this.#options;
     const stores = nodes.map((node) => [node.id, node.store]).sort();

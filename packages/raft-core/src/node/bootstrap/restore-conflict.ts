@@ -19,7 +19,7 @@ export function clusterIdWithBackup(random: string, restored: string): string {
   return (start + sha256Hex(JSON.stringify([start, restored]))).slice(0, 32);
 }
 
-/** If a client has sent the backup, only this many digits are random. The next ones identify what it has sent. */
+/** The random digits of a cluster id, if a client has sent the backup. The next ones identify what it has sent. */
 const DIGITS_BEFORE_SENT = 16;
 
 /**
@@ -73,7 +73,7 @@ export function restoreConflict(node: WaitingNode, peer: NodeStatus): IdentityMi
   );
 }
 
-/** For a node with a backup that `peer` has dialled, and that cannot ask `peer` about its cluster. */
+/** The error for a node with a backup that `peer` has dialled, and that cannot ask `peer` about its cluster. */
 export function uncheckedCluster(id: string, peer: string): IdentityMismatchError {
   return errorWithReason(
     IdentityMismatchError,

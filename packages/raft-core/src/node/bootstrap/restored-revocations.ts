@@ -30,11 +30,11 @@ export function withRevocations(initial: Configuration, backup: ResourceHeader):
 
 interface InitialMember {
   readonly id: string;
-  /** When its certificate became valid, in milliseconds since 1970. Undefined without one. */
+  /** When the member's certificate became valid, in milliseconds since 1970. Undefined without one. */
   readonly certificateDate?: number | undefined;
 }
 
-/** Rule 2. @throws {InvalidArgumentError} */
+/** Rule 2: refuses a backup that revokes the certificate of an initial member. @throws {InvalidArgumentError} */
 export function checkNotRevoked(members: readonly InitialMember[], backup: ResourceHeader): void {
   const revoked = revocationsOf(backup).filter(({ id, time }) =>
     members.some((member) => member.id === id && revokes(time, member.certificateDate ?? Infinity)),

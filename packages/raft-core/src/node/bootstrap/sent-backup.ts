@@ -23,7 +23,7 @@ export interface BackupSpool {
   readonly renumber?: ((source: RestoreSource) => Promise<RestoreSource>) | undefined;
   /** The SHA-256 of the bytes that `store` has last received, in hexadecimal. */
   readonly fingerprint?: (() => string) | undefined;
-  /** The present step of the restore, for those who call the node. */
+  /** The present step of the restore, as the node's callers are told. */
   readonly step?: (() => string) | undefined;
   /** Deletes what `store` has written. */
   clear(): Promise<void>;

@@ -32,7 +32,7 @@ export interface StartRule {
   readonly bootstrap: 'auto' | 'manual' | 'never';
   /** The name that stores and peers must have, if they have one. */
   readonly name?: string | undefined;
-  /** With `members`, this gives the id of a cluster from the automatic bootstrap. */
+  /** The name and token that, with `members`, give the id of a cluster from the automatic bootstrap. */
   readonly derivedFrom?: ClusterName | undefined;
   /**
    * The ids that the automatic bootstrap may have given a cluster of this name with these initial members. Undefined if
@@ -77,7 +77,7 @@ export interface StartFacts {
   readonly hasBackup: boolean;
   /** What the archive has of this cluster. Undefined if the node has no archive. */
   readonly archive?: 'unknown' | 'unreadable' | 'nothing' | 'backup' | undefined;
-  /** Undefined until the members have been probed. */
+  /** The nodes that have responded. Undefined until the members have been probed. */
   readonly peers?: readonly PeerFacts[] | undefined;
 }
 

@@ -18,7 +18,7 @@ export type StoreKind = 'empty' | 'vacated' | 'joining' | 'prepared' | 'recorded
 export interface StoreClass {
   readonly kind: StoreKind;
   readonly identity: StoredState['identity'];
-  /** False for `empty` and `vacated`. */
+  /** Whether the store has a group. False for `empty` and `vacated`. */
   readonly hasGroups: boolean;
   /**
    * Whether a leader or `init` has written to the store, so that its cluster exists. It differs from `used`: an

@@ -1,3 +1,4 @@
+import { timeoutError } from '../../model/call-input.js';
 import { AbortedError, DeadlineExceededError, type Outcome, type RaftError } from '../../model/errors.js';
 import type { Clock } from '../../ports/clock.js';
 
@@ -7,18 +8,33 @@ export interface Settle<T> {
   reject(error: RaftError): void;
 }
 
+/**
+ * Settles a promise. If most objects of one literal survive a scavenge, as those of many open calls may, V8 allocates
+ * all later ones in the old generation. There they keep their promises and results alive until a full collection. V8
+ * does not do that with the instances of a class.
+ */
+export class PromiseSettle<T> implements Settle<T> {
+  readonly resolve: (value: T) => void;
+  readonly reject: (error: RaftError) => void;
+
+  constructor(resolve: (value: T) => void, reject: (error: RaftError) => void) {
+    this.resolve = resolve;
+    this.reject = reject;
+  }
+}
+
 /** The options that end a call early. */
 interface CallBounds {
   readonly signal?: AbortSignal | undefined;
-  /** Milliseconds. */
+  /** The call's time limit in milliseconds. */
   readonly timeout?: number | undefined;
 }
 
 /** The error for a call that is already aborted or timed out before it starts. */
 export function errorBeforeStart({ signal, timeout }: CallBounds): RaftError | undefined {
   if (signal?.aborted === true) return new AbortedError('not_applied', signal.reason);
-  if (timeout !== undefined && timeout <= 0) return new DeadlineExceededError('not_applied');
-  return undefined;
+  if (timeout === undefined) return undefined;
+  return timeoutError(timeout) ?? (timeout <= 0 ? new DeadlineExceededError('not_applied') : undefined);
 }
 
 /**

@@ -7,7 +7,7 @@ export interface ProblemCheck {
   readonly name: string;
   /** What is wrong, and what to do. Undefined while all is well. No decision depends on this text. */
   problem(): string | undefined;
-  /** For scripts and alerts: up to 40 letters, digits and underscores. Default: `check`. */
+  /** The problem's kind, for scripts and alerts: up to 40 letters, digits and underscores. Default: `check`. */
   readonly kind?: string | undefined;
   /** An error makes the cluster unhealthy. The node stays ready with either. Default: `warning`. */
   readonly severity?: 'error' | 'warning' | undefined;
@@ -15,7 +15,7 @@ export interface ProblemCheck {
   readonly peers?: readonly string[] | undefined;
 }
 
-/** A check that throws has failed, and hides no other one. */
+/** The problem that a check reports, or an empty text. A check that throws has failed, and hides no other one. */
 function textOf(check: ProblemCheck): string {
   try {
     // JavaScript may return false, or a promise.

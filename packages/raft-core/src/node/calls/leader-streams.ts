@@ -53,7 +53,7 @@ export function duringTerm<T>(
     ended = error;
     rejectNext?.(error);
     abort(error);
-    // The caller has its error, so that of the method's cleanup has no receiver.
+    // The caller has its error, so an error of the method's cleanup has no receiver.
     close().catch(() => undefined);
   });
   const close = async (): Promise<IteratorResult<T>> => {

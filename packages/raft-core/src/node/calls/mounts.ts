@@ -1,4 +1,6 @@
 import { linkSignal } from '../../internal/abort.js';
+import { isBytes } from '../../internal/is-bytes.js';
+import { bytesError, copyBytes } from '../../model/copy-bytes.js';
 import {
   AbortedError,
   ClosedError,
@@ -8,6 +10,7 @@ import {
   OverloadedError,
   type RaftError,
 } from '../../model/errors.js';
+import { badResponse } from '../app/own-response.js';
 import type { GroupId } from '../../model/ids.js';
 import { because } from '../../model/reason.js';
 import { checkServices, findDuplex, findMethod } from '../../model/service-description.js';
@@ -72,7 +75,7 @@ export class Mounts {
     if (method === undefined) throw new MethodNotFoundError(request.service, request.method);
     const call = this.#begin(request.service, context);
     try {
-      return { type: 'invoke', value: await method.handle(request.payload, call) };
+      return { type: 'invoke', value: copyBytes(checkedOutput(await method.handle(request.payload, call))) };
     } catch (error) {
       const forward = method.passedOn === true ? this.#forwarder?.target(error, call) : undefined;
       const count = this.#forwarded.get(method) ?? 0;
@@ -119,7 +122,7 @@ export class Mounts {
     return { [Symbol.asyncIterator]: () => this.#iterate(service, context, term, handle) };
   }
 
-  /** Avoids a generator, whose `return` would wait for an item that is still being produced. */
+  /** Iterates a method's responses. It is no generator, whose `return` would wait for a pending item. */
   #iterate(
     service: string,
     context: CallContext,
@@ -140,7 +143,10 @@ export class Mounts {
       next: async () => {
         try {
           const result = await source.next();
-          if (result.done !== true) return { done: false, value: { type: 'invokeItem', bytes: result.value } };
+          if (result.done !== true) {
+            if (!isBytes(result.value)) await source.return?.();
+            return { done: false, value: { type: 'invokeItem', bytes: checkedOutput(result.value) } };
+          }
         } catch (error) {
           end();
           throw error;
@@ -249,4 +255,11 @@ class MethodCall implements MethodContext {
   end(): void {
     this.#removeListener?.();
   }
+}
+
+/** @throws {AppError} if a method has produced something else than bytes. It may have had its effect. */
+function checkedOutput(bytes: Uint8Array): Uint8Array {
+  const error = bytesError(bytes, "the response of a service's method");
+  if (error !== undefined) throw badResponse(error.message);
+  return bytes;
 }

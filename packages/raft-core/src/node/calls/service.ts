@@ -48,9 +48,9 @@ export class Service {
   readonly #clock: Clock;
   readonly #isClosed: () => boolean;
   readonly #mounts: () => Mounts;
-  readonly #condition: () => HostCondition;
+  readonly #condition: (group: GroupId) => HostCondition;
   readonly #groups: () => ReadonlyMap<GroupId, RaftGroup>;
-  /** Resolves with false if the storage does not support it. */
+  /** Runs the host's step of an erasure. Resolves with false if the storage does not support that. */
   readonly #eraseStorage: () => Promise<boolean>;
   readonly #checkSnapshots: () => Promise<void>;
   readonly #guard: CopyGuard;
@@ -62,7 +62,7 @@ export class Service {
     clock: Clock,
     isClosed: () => boolean,
     mounts: () => Mounts,
-    condition: () => HostCondition,
+    condition: (group: GroupId) => HostCondition,
     groups: () => ReadonlyMap<GroupId, RaftGroup>,
     eraseStorage: () => Promise<boolean>,
     checkSnapshots: () => Promise<void>,
@@ -100,7 +100,7 @@ export class Service {
     }
   }
 
-  /** Not async: a suspended function would retain the request, and the frame it arrived in, until the call ends. */
+  /** Serves a unary call. Not async: a suspended function would retain the request and its frame until the end. */
   #call(request: Exclude<ServiceRequest, WriteRequest | QueryRequest>, context: CallContext): Promise<ServiceResponse> {
     if (request.type === 'invoke') return this.#mounts().call(request, context);
     if (request.type === 'takeSnapshot' && request.erase !== undefined)
@@ -119,7 +119,7 @@ export class Service {
           return this.#checkSnapshots().then(() => this.#call({ type: 'status', group: request.group }, context));
         return Promise.resolve({
           type: 'status',
-          status: { ...this.#guard.shown(group.status()), ...this.#condition() },
+          status: { ...this.#guard.shown(group.status()), ...this.#condition(request.group) },
         });
       case 'changeMembership': {
         const { changes, expected, force, addReplica } = request;
@@ -164,7 +164,7 @@ export class Service {
       const erased = await (inGroup ?? this.#eraseStorage());
       return { type: 'takeSnapshot', index: 0, size: 0, erased };
     } catch (cause) {
-      // The client must not repeat such long work by itself, or take it to another node.
+      // The client must not repeat an erasure, which is long work, by itself, or take it to another node.
       throw new RaftError('UNAVAILABLE', errorMessage(cause), { cause, retryable: false });
     }
   }

@@ -6,7 +6,7 @@ import { hashBytes } from './hashes.js';
 /** A no-op entry with a payload. A request for digests is a mark, and its response a report. */
 export type Check = Mark | Report | Keep;
 
-/** Every replica ends its digest of results here, and with `withState` also digests its state. */
+/** Every replica ends its digest of results at a mark, and with `withState` also digests its state. */
 export interface Mark {
   readonly type: 'mark';
   readonly mark: number;
@@ -48,8 +48,8 @@ export interface Digest {
   /**
    * - `majority`: a majority of the voters has this value. A replica that differs is repaired.
    * - `leader`: no majority has confirmed the leader's value. A replica that differs waits until one does.
-   * - `inherited`: it covers commands of an earlier term. A replica that differs waits for `keep`. In a vote, such an
-   *   extra digest stands for `Round.isResumed`.
+   * - `inherited`: the digest covers commands of an earlier term. A replica that differs waits for `keep`. In a vote,
+   *   such an extra digest stands for `Round.isResumed`.
    * - `unconfirmed`: a replica that differs only warns.
    * - `disputed`: voters gave different values, and none is the reference.
    * - `copied`: only in a vote. The voter's state comes from a peer's snapshot, and no majority has confirmed it yet.
@@ -106,7 +106,7 @@ export function decodeCheck(bytes: Uint8Array): Check | undefined {
   return { type: 'report', mark, digests };
 }
 
-/** Undefined if the entry at `index` is not a check entry. */
+/** The check in the entry at `index`. Undefined if that is not a check entry. */
 export function checkAt(batch: EntryBatch, index: number): Check | undefined {
   return batch.kind(index) === EntryKind.Noop ? decodeCheck(batch.payload(index)) : undefined;
 }

@@ -161,9 +161,9 @@ export class CheckWriter {
       return this.append({ type: 'report', mark, digests: tally.byMajority() });
     // The leader of an earlier term may have acknowledged other results, so no majority may overwrite it.
     const isInherited = firstCommand < (this.#deps.consensus.state.leadership?.termStart ?? 0);
-    // That scan confirms no copy and ends no alarm, so another one follows.
+    // An inherited scan confirms no copy and ends no alarm, so another one follows.
     if (isInherited && own.some(({ kind }) => kind === 'state')) this.isScanWanted = true;
-    // After `keep` or a new version, the rule applies again only once a majority agrees.
+    // After `keep` or a new version, a report stops replicas again only once a majority agrees.
     const { isDisputed, lacksEntry, results, divergence } = this.#replica;
     // A leader that lacks an entry must not stop a voter that has applied it.
     const onlyWarns = isDisputed || lacksEntry || (results.disputedIn !== undefined && open.length > 0);

@@ -126,15 +126,15 @@ export class Comparison {
     return this.#deps.applier.applied < end && this.#mayStop;
   }
 
-  /** A new leader first passes the reports of earlier terms. */
+  /** Whether cached responses may be served. A new leader first passes the reports of earlier terms. */
   get mayServeCached(): boolean {
     const { applier, consensus } = this.#deps;
     return !this.#mayStop || applier.applied >= (consensus.state.leadership?.termStart ?? Infinity);
   }
 
   /**
-   * A snapshot after a report implies that this replica agreed with it. And a snapshot of a wrong replay would prevent
-   * a rollback to the previous code.
+   * Whether a snapshot must wait. One after a report implies that this replica agreed with the report. And a snapshot
+   * of a wrong replay would prevent a rollback to the previous code.
    * @param isRequested whether a caller waits. It must not wait for reports that may never be committed.
    */
   blocksSnapshot(isRequested: boolean): boolean {
@@ -261,7 +261,7 @@ export class Comparison {
     this.#request?.resolve();
   }
 
-  /** A majority may be possible now. */
+  /** Handles a new connection to a peer, with which a majority may be possible. */
   peerUp(): void {
     this.snapshotScan.memberStarted();
     if (this.divergence.status !== undefined) this.#wantScan();
@@ -271,7 +271,7 @@ export class Comparison {
     return Math.min(this.writer.deadline, this.divergence.deadline);
   }
 
-  /** The group calls it between its steps. */
+  /** Advances the scans, the alarm and the leader's checks. The group calls it between its steps. */
   update(): void {
     const { divergence } = this;
     this.#compareScan();
@@ -289,7 +289,10 @@ export class Comparison {
     if (this.#deps.app.comparison?.state !== undefined || this.mayLoseResults) this.#scanRequestedIn = 0;
   }
 
-  /** A replica that is far behind would skip the scan. One that waits needs the check, so that its leader knows. */
+  /**
+   * Requests a scan from the leader, unless this replica is behind and might skip it. A replica that waits for a
+   * decision needs the check, so that its leader knows.
+   */
   #requestScan(): void {
     const { group, host, applier, consensus } = this.#deps;
     const { leader, term, commitIndex, log, lacksState, identity, options } = consensus.state;

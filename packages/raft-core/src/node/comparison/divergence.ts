@@ -23,10 +23,10 @@ type Cause = Finding | Warning | 'unapplied';
 
 /** Why a replica stops. */
 export interface Finding {
-  /** The first index at which it may differ. */
+  /** The first index at which the replica may differ. */
   readonly index: number;
   readonly mark: number;
-  /** That of the digest in the report. Only `majority` allows a repair. */
+  /** The support of the digest in the report. Only `majority` allows a repair. */
   readonly support: Digest['support'];
   /** This replica's digest at the mark, if that can show that the app is not deterministic. */
   readonly vote?: readonly Digest[];
@@ -58,7 +58,7 @@ export class Divergence {
     return this.#alarm?.status;
   }
 
-  /** Defined while the replica has stopped. */
+  /** Why the replica has stopped. Undefined if it has not. */
   get finding(): Finding | undefined {
     return typeof this.#alarm?.cause === 'object' ? this.#alarm.cause : undefined;
   }
@@ -104,7 +104,7 @@ export class Divergence {
     if (mark >= (this.status?.index ?? 0)) this.end(mark, 'agrees with the majority');
   }
 
-  /** @param foundAt the entry at which a replay finds this again. Without it, the finding is noted. */
+  /** @param foundAt the entry at which a replay finds the difference again. Without it, the finding is noted. */
   stop(finding: Finding, foundAt?: number): void {
     const { consensus, applier, host } = this.#deps;
     const { index, mark, support } = finding;
@@ -128,7 +128,7 @@ export class Divergence {
     this.#deps.wake();
   }
 
-  /** The group calls it between its steps. */
+  /** Lets a stopped replica begin a due repair, and read its log. The group calls it between its steps. */
   update(): void {
     const { applier, consensus, failure, host } = this.#deps;
     if (this.finding === undefined || failure !== undefined) return;

@@ -21,7 +21,7 @@ export const CONTESTED = `other voters differ from this leader, whose results th
 export const REPAIRS = 'It serves no calls until it is repaired.';
 export const WAITS = 'No majority confirms which state is right, so it serves no calls, and its log grows.';
 
-/** For a replica with an unapplied entry. The present leader may lack that entry too. */
+/** The advice for a replica with an unapplied entry. The present leader may lack that entry too. */
 export const DECIDE_UNAPPLIED = withReason(
   'Start each member that is down. If the alarm stays, keep a member that has applied the entry: ' +
     'keeping this one loses it',

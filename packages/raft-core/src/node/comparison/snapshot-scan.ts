@@ -64,17 +64,20 @@ export class SnapshotScan {
     this.#hasState = true;
   }
 
-  /** The member may run another build now. A state in the app's files can be huge, so it waits for the interval. */
+  /**
+   * Makes a scan due, because the member may run another build now. A state in the app's files can be huge, so its scan
+   * waits for the interval.
+   */
   memberStarted(): void {
     if (this.#hasState && this.#deps.app.durableState === undefined) this.#dueAt = -Infinity;
   }
 
-  /** The interval begins anew even if this replica skips the scan or fails in it, because the others do scan. */
+  /** Restarts the scan interval, even if this replica skips the scan or fails in it, because the others do scan. */
   markPassed(mark: number): void {
     if (this.covers(mark)) this.#dueAt = this.#deps.host.now() + SCAN_INTERVAL;
   }
 
-  /** The app must be idle, with the state at the mark. */
+  /** Begins the scan of a snapshot. The app must be idle, with the state at the mark. */
   begin(round: Round): void {
     const { app } = this.#deps;
     const version = this.#deps.consensus.state.identity.appVersion ?? 0;

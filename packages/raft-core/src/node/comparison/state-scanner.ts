@@ -1,4 +1,5 @@
 import { TimeSlicer } from '../../internal/time-slicer.js';
+import { checkedBytes } from '../../model/copy-bytes.js';
 import { invariant } from '../../model/errors.js';
 import type { SnapshotSource } from '../../ports/app.js';
 import { type Digest, digestOf, type Round } from './check-entry.js';
@@ -18,12 +19,14 @@ async function digestState(
 ): Promise<StreamHash> {
   const hash = new StreamHash();
   try {
-    for await (const piece of view.read())
+    for await (const piece of view.read()) {
+      checkedBytes(piece, "each item of the list that a view's read() returns");
       for (let at = 0; at < piece.length; at += STEP_BYTES) {
         hash.add(piece.subarray(at, at + STEP_BYTES));
         await slicer.yieldIfDue();
         if (isCancelled()) return hash;
       }
+    }
     return hash;
   } finally {
     view.release?.();
@@ -34,7 +37,7 @@ async function digestState(
 export class StateScanner {
   /** The last scan, until it is compared. Clearing it cancels the scan. */
   round: Round | undefined;
-  /** Defined while a scan runs. It never rejects. */
+  /** The scan that is running, if any. This promise never rejects. */
   running: Promise<void> | undefined;
   /** The last scan: its milliseconds, when the next one is due, and the version of the app. */
   last: { readonly duration: number; readonly dueAt: number; readonly version: number | undefined } | undefined;
@@ -53,8 +56,8 @@ export class StateScanner {
   }
 
   /**
-   * Takes the view at once, so the app must be idle.
-   * @param label of the digest, if the view is not that of `AppComparison.state`.
+   * Begins a scan. It takes the view at once, so the app must be idle.
+   * @param label The digest's kind and format, if the view is not that of `AppComparison.state`.
    */
   begin(
     at: Round,

@@ -7,7 +7,7 @@ const PAUSE_PER_READER = 0.5;
 
 /** The open feeds and watches of one group. */
 export class FeedWaiters {
-  /** A feed has the index of the last command that it has read. */
+  /** The open readers. A feed has the index of the last command that it has read. */
   readonly readers = new Set<{ readonly followed?: number | undefined }>();
   /** The queries of watches during which no batch may begin. */
   pauses = 0;

@@ -5,7 +5,6 @@
 // 2. It checks a position only after it has caught up. An entry that it lacks then is of another history.
 // 3. It yields only what `Outcomes` lists. If the next command or its outcome is gone, it fails.
 // 4. Several feeds that catch up take turns, with pauses that leave time for commands. A single one needs no pause.
-import { copyBytes } from '../../model/copy-bytes.js';
 import { ForeignPositionError, PositionGoneError, UnavailableError } from '../../model/errors.js';
 import { waitFor } from '../wait-for.js';
 import type { FeedItem } from './items.js';
@@ -57,7 +56,7 @@ export async function* followPages(
   }
 }
 
-/** Rule 4. */
+/** Rule 4: reads a page for a feed that catches up, in turn with the other such feeds. */
 async function readInTurn(reader: ReplicaReader, after: number): Promise<FeedItem[]> {
   const { clock, feedWaiters } = reader.driver;
   const release = await feedWaiters.turns.take(reader.signal);
@@ -114,7 +113,7 @@ function readPage(reader: ReplicaReader, after: number): Promise<FeedItem[]> {
         page.push({
           position: positionOf(history, { index, term, time: batch.time(index) }),
           index,
-          command: copyBytes(batch.payload(index)),
+          command: reader.forConsumer(batch.payload(index)),
           refusal: refusal && { ...refusal },
         });
     return page;

@@ -29,11 +29,11 @@ export function checkFollowOptions(what: string, options: FollowOptions): void {
 
 /** A command that the app has got. */
 export interface FeedItem<C = Uint8Array> {
-  /** Store it with the effect of this item, and pass it as `after` to continue. Its text has no meaning or order. */
+  /** Store this position with the item's effect, and pass it as `after` to continue. It has no meaning or order. */
   readonly position: string;
   readonly index: number;
   readonly command: C;
-  /** Set if a `typedApp` has refused the command. */
+  /** The error, if a `typedApp` has refused the command. */
   readonly refusal: CommandRefusal | undefined;
 }
 
@@ -83,6 +83,14 @@ function mapFeed<T, U>(feed: Feed<T>, map: (item: T) => U): Feed<U> {
   }, undefined);
 }
 
+/** Whether two results are equal. Compares four bytes at a time, because each run of each watch calls it. */
 export function isSameValue(a: WatchedResult | undefined, { value }: WatchedResult): boolean {
-  return a?.value.length === value.length && a.value.every((byte, i) => byte === value[i]);
+  if (a?.value.length !== value.length) return false;
+  const { length } = value;
+  const one = new DataView(a.value.buffer, a.value.byteOffset, length);
+  const other = new DataView(value.buffer, value.byteOffset, length);
+  let at = 0;
+  for (; at + 4 <= length; at += 4) if (one.getInt32(at, true) !== other.getInt32(at, true)) return false;
+  for (; at < length; at++) if (one.getUint8(at) !== other.getUint8(at)) return false;
+  return true;
 }

@@ -10,7 +10,7 @@ export interface History {
   readonly origin: string;
 }
 
-/** The format, the cluster, the group, its origin, and the entry's term, index and log time. Consumers store it. */
+/** A position, which consumers store: format, cluster, group, its origin, and the entry's term, index and log time. */
 const POSITION = /^1:([0-9a-f]{32}):([^:]{1,255}):([^:]{0,16}):(\d{1,16}):(\d{1,16}):(\d{1,16})$/;
 
 export function positionOf({ cluster, group, origin }: History, { term, index, time }: EntryMark): string {

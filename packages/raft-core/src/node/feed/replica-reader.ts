@@ -1,4 +1,5 @@
 import { onAbort } from '../../internal/abort.js';
+import { copyBytes } from '../../model/copy-bytes.js';
 import { AbortedError, type ErrorCode, InvalidArgumentError, RaftError } from '../../model/errors.js';
 import { notApplied } from '../calls/call-errors.js';
 import type { ReadOptions } from '../calls/call-options.js';
@@ -11,7 +12,7 @@ const CONFIRM_INTERVAL = 1_000;
 /** Milliseconds between two attempts of a read. */
 export const RETRY_DELAY = 50;
 
-/** An election or a busy node causes these. */
+/** The errors that an election or a busy node causes. */
 const TRANSIENT: ReadonlySet<ErrorCode> = new Set<ErrorCode>(['NOT_LEADER', 'DEADLINE_EXCEEDED', 'OVERLOADED']);
 
 /** How one feed or watch reads its replica. That may be a follower. */
@@ -36,7 +37,7 @@ export class ReplicaReader {
     this.isRemote = isRemote;
   }
 
-  /** Valid once this replica has caught up. */
+  /** The log that this reader's positions belong to. Valid once this replica has caught up. */
   get history(): History {
     const { host, id, consensus } = this.driver;
     return { cluster: host.clusterId, group: id, origin: consensus.state.configuration.origin?.slice(-12) ?? '' };
@@ -51,6 +52,11 @@ export class ReplicaReader {
       stopListening();
       readers.delete(this);
     };
+  }
+
+  /** The bytes for a page. A local consumer may change or keep them. A client gets a copy in its message anyway. */
+  forConsumer(bytes: Uint8Array): Uint8Array {
+    return this.isRemote ? bytes : copyBytes(bytes);
   }
 
   /** @throws {RaftError} if the caller has left, or the replica has stopped or differs from the others. */

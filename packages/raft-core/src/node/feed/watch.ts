@@ -19,7 +19,7 @@ import type { ReplicaReader } from './replica-reader.js';
 const QUERY_INTERVAL = 10;
 /** @limit Milliseconds for which the first query of a watch may keep a node from applying commands. */
 const MAX_PAUSE = 2_000;
-/** Below that limit, a pause lasts at most twice the first run plus this margin: a query may await a command. */
+/** Below `MAX_PAUSE`, a pause lasts at most twice the first run plus this margin: a query may await a command. */
 const PAUSE_MARGIN = 100;
 
 interface MarkedResult {
@@ -47,8 +47,7 @@ export async function* watchPages(
       );
       const result = { value, position: isExact ? positionOf(reader.history, mark) : INEXACT_POSITION };
       level = { type: 'local', minIndex: mark.index };
-      // The consumer may change the bytes that it gets.
-      if (!isSameValue(last, result)) yield [{ ...result, value: copyBytes(value) }];
+      if (!isSameValue(last, result)) yield [{ ...result, value: reader.forConsumer(value) }];
       last = result;
       await waitFor(driver.clock, Math.max(QUERY_INTERVAL, driver.feedWaiters.pause(driver.clock)), signal);
       while (!(await reader.awaitCommand(mark.index))) yield [];
@@ -58,7 +57,7 @@ export async function* watchPages(
   }
 }
 
-/** Rule 3. */
+/** Rule 3: runs the query, and once more while applying pauses if the result has no exact position. */
 async function readExactly(driver: GroupDriver, query: Uint8Array, options: ReadOptions): Promise<MarkedResult> {
   const { clock, feedWaiters } = driver;
   const result = await read(driver, query, options);
@@ -79,7 +78,7 @@ function read(driver: GroupDriver, query: Uint8Array, options: ReadOptions): Pro
   let [mark, begunAt] = [applier.outcomes.last, clock.now()];
   return new Promise((resolve, reject) =>
     reads.read(query, options, failure, {
-      // It is called right before the query.
+      // `room` is called right before the query.
       room: () => void ([mark, begunAt] = [applier.outcomes.last, clock.now()]),
       resolve: ({ value }) => {
         const isExact = app.queryInSteps !== undefined || (!applier.busy && applier.outcomes.last.index === mark.index);

@@ -37,7 +37,7 @@ export interface AddReplicaOptions extends CallerOptions {
 
 /** The host is a member in the committed configuration of `index`. */
 export interface AddedReplica extends ChangedMembership {
-  /** The number of its replica, for `NewGroupOptions.replica`. */
+  /** The number of the host's replica, for `NewGroupOptions.replica`. */
   readonly replica: number;
 }
 
@@ -135,7 +135,7 @@ export class Administration {
     this.#deps.step({ type: 'changeMembership', now: host.clock.now(), id, changes, expected, force, supersedes });
   }
 
-  /** Always has a timeout: the result is known only once there is a new leader, and there may never be one. */
+  /** Transfers leadership, always with a timeout: only a new leader shows the result, and there may never be one. */
   transfer(named: NodeId | undefined, { signal, timeout }: CallerOptions): Promise<TransferredLeadership> {
     const target = named && resolveMember(membersOf(this.#deps.consensus.state.configuration), named);
     const caller = {

@@ -1,3 +1,5 @@
+import { isBytes } from '../../internal/is-bytes.js';
+import { badResponse } from '../app/own-response.js';
 import type { EntryBatch } from '../../model/entry-batch.js';
 import { EntryCursor } from '../../model/entry-cursor.js';
 import { AppFailedError, RaftError, type RaftError as AnyRaftError } from '../../model/errors.js';
@@ -7,6 +9,8 @@ import type { Applied, SessionTable } from '../../sessions/session-table.js';
 import { classifyBatch, type ClassifiedBatch } from './classify-batch.js';
 import { Outcomes } from '../feed/outcomes.js';
 import { SLICE_MS, stepUntil } from '../app/steps.js';
+
+const NO_BYTES = 'the command was applied, but apply must respond with a Uint8Array: encode it, or use typedApp';
 
 /** The hooks by which replica comparison observes and limits the applier. */
 export interface ApplyObserver {
@@ -25,9 +29,9 @@ export interface ApplierDeps {
   readonly clock: Clock;
   readonly maxApplyBytes: number;
   readonly comparison?: ApplyObserver;
-  /** Later entries wait, although they are committed. */
+  /** The last index that may be applied. Later entries wait, although they are committed. */
   readonly applyLimit?: number;
-  /** While true, no batch is begun. Whoever ends that wakes the group. */
+  /** While true, no batch is begun. The code that ends the pause wakes the group. */
   readonly pausesApply?: boolean;
   /** Committed entries from `from` to at most `to`. Synchronous if they are cached, otherwise read from storage. */
   entries(from: number, to: number, maxBytes: number): EntryBatch | Promise<EntryBatch>;
@@ -232,7 +236,7 @@ export class Applier {
     this.#notifyIdle();
   }
 
-  /** Undefined unless the app is applying that entry. */
+  /** The checksum of the entry at `index`. Undefined unless the app is applying that entry. */
   checksumOf(index: number): number | undefined {
     const batch = this.#current;
     return batch === undefined || index < batch.firstIndex || index > batch.lastIndex
@@ -286,7 +290,7 @@ export class Applier {
     try {
       const batch = this.#deps.comparison?.limit(entries) ?? entries;
       this.#rest = batch === entries ? undefined : entries.slice(batch.lastIndex + 1, entries.lastIndex);
-      // With the checks on receive and load, this ensures that the app gets exactly the proposed bytes (rule 16).
+      // With the checks on receive and load, this one ensures that the app gets exactly the proposed bytes (rule 16).
       batch.verify();
       this.#current = batch;
       const classified = classifyBatch(this.#sessions, batch);
@@ -364,7 +368,8 @@ export class Applier {
     let next = 0;
     for (const decision of decisions) {
       const response = decision.type === 'apply' ? responses[next++] : undefined;
-      results.push(this.#sessions.settle(entry, decision, response));
+      const result = this.#sessions.settle(entry, decision, response);
+      results.push(decision.type !== 'apply' || isBytes(response) ? result : badResponse(NO_BYTES));
       entry.index++;
     }
     this.#outcomes.add(this.#deps.app, commands, responses);

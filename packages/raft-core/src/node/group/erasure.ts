@@ -63,7 +63,7 @@ export class Erasure {
       checkSpace: (bytes) => host.checkSpace(bytes),
       reportRemains: (reason) => void remains.push(reason),
     });
-    // Last, because an export may have copied remains from the app's files.
+    // Older snapshots are deleted last, because an export may have copied remains from the app's files.
     await snapshots.deleteOlder(index);
     await snapshots.dropRollbackBackup();
     if (remains.length > 0) throw new UnavailableError(remains.join('; '), 'not_applied');
@@ -107,7 +107,7 @@ export class Erasure {
     const { clock } = this.#driver;
     const deadline = clock.now() + timeout;
     for (let attempt = 1; !(await holds()); attempt++) {
-      // The first attempt alone may take that long, and may have shared an earlier snapshot.
+      // The first attempt alone may take the whole timeout, and may have shared an earlier snapshot.
       if (attempt > 1 && clock.now() >= deadline) throw new UnavailableError(problem, 'not_applied');
       await waitFor(clock, backoff(delays, attempt), this.#signal);
       if (this.#signal.aborted) throw new AbortedError('not_applied', this.#signal.reason);

@@ -9,7 +9,7 @@ import type { PendingProposal, Proposals } from './proposals.js';
 import type { RaftApp } from '../../ports/app.js';
 import { runCalls } from '../app/run-calls.js';
 
-/** Longer than a slice of the applier, because each one costs a round of replication, for which a database waits. */
+/** A time slice, longer than the applier's because each costs a round of replication, for which a database waits. */
 const SLICE_MS = 25;
 
 export interface EvaluationDeps {
@@ -69,7 +69,7 @@ export class Evaluation {
     return queued;
   }
 
-  /** Call after consensus has got the batch. */
+  /** Ends the batch, and rejects its refused write, if any. Call it after consensus has got the batch. */
   proposed(): void {
     // Consensus may have accepted only a prefix.
     if (this.#deps.failure === undefined) this.#evaluator.endBatch(this.#deps.consensus.state.log.lastIndex);
@@ -111,7 +111,7 @@ export class Evaluation {
     }
   }
 
-  /** Undefined ends the batch. */
+  /** The payload that enters the log for a command. Undefined ends the batch. */
   #evaluate(write: PendingProposal, { session, sequence, payload }: Proposal, index: number): Uint8Array | undefined {
     const { host, applier, consensus } = this.#deps;
     const indexes = this.#inFlight.get(session);

@@ -1,6 +1,14 @@
 import type { Consensus } from '../../consensus/consensus.js';
-import { copyBytes } from '../../model/copy-bytes.js';
-import { AbortedError, NotLeaderError, OverloadedError, type RaftError } from '../../model/errors.js';
+import { readLevelOf, timeoutError } from '../../model/call-input.js';
+import { isBytes } from '../../internal/is-bytes.js';
+import { bytesError, copyBytes } from '../../model/copy-bytes.js';
+import {
+  AbortedError,
+  InvalidArgumentError,
+  NotLeaderError,
+  OverloadedError,
+  type RaftError,
+} from '../../model/errors.js';
 import type { GroupId } from '../../model/ids.js';
 import type { ReadLevel } from '../../model/service.js';
 import type { RaftApp, Steps } from '../../ports/app.js';
@@ -13,6 +21,7 @@ import type { Comparison } from '../comparison/comparison.js';
 import type { HostServices } from '../host/host-services.js';
 import { ReadQueue, type PendingRead, type ReadCaller, type RoundLevel } from './read-queue.js';
 import { SLICE_MS, stepUntil } from '../app/steps.js';
+import { ownResponse } from '../app/own-response.js';
 import { runCalls } from '../app/run-calls.js';
 
 /** The dependencies that a group provides to `GroupReads`. */
@@ -40,18 +49,13 @@ function abandon(steps: Steps<Uint8Array>): void {
   try {
     steps.return?.();
   } catch {
-    // A throw fails only its query, and the caller of this one has an error already.
+    // A throw fails only its query, and the caller of an abandoned query has an error already.
   }
 }
 
 /** See `RaftApp.queryWithDeadline`. */
 function timeLeft({ signal, caller, deadline }: PendingRead, now: number): number {
   return (signal ?? caller.signal)?.aborted === true ? 0 : deadline - now;
-}
-
-function levelOf({ level = 'linearizable' }: ReadOptions): ReadLevel {
-  if (typeof level !== 'string') return level;
-  return level === 'local' ? { type: 'local', minIndex: 0 } : { type: level };
 }
 
 /**
@@ -73,8 +77,12 @@ export class GroupReads {
   /** Queries the app at the consistency level `options.level`. `caller` may be notified before this returns. */
   read(payload: Uint8Array, options: ReadOptions, failure: RaftError | undefined, caller: ReadCaller): void {
     const { host, applier } = this.#deps;
-    const level = levelOf(options);
-    const refusal = this.#refuse(level, options, failure);
+    const level = readLevelOf(options);
+    if (level instanceof InvalidArgumentError) {
+      caller.reject(level);
+      return;
+    }
+    const refusal = bytesError(payload) ?? timeoutError(options.timeout) ?? this.#refuse(level, options, failure);
     // The node's own reads are no calls.
     const meter = caller.isProbe === true || caller.readState !== undefined ? undefined : this.#meter(level.type);
     if (refusal !== undefined) {
@@ -87,7 +95,7 @@ export class GroupReads {
       payload: copyBytes(payload),
       caller,
       isLocal: level.type === 'local' && caller.readState === undefined,
-      // No timer here: the queue tracks the deadlines of all reads.
+      // A read needs no timer: the queue tracks the deadlines of all reads.
       settle: bounded(host.clock, { signal: options.signal }, 'not_applied', meter?.begin(caller) ?? caller),
       deadline: host.now() + (options.timeout ?? host.limits.readTimeout),
       signal: options.signal,
@@ -256,7 +264,7 @@ export class GroupReads {
         try {
           const value = stepUntil(steps, host.clock, sliceEnd);
           if (value === undefined) break;
-          if (this.#queue.takeRunning(read)) read.settle.resolve({ index, value });
+          if (this.#queue.takeRunning(read)) this.#respond(read, index, value);
         } catch (error) {
           if (this.#queue.takeRunning(read)) read.settle.reject(queryFailed(error));
         }
@@ -265,6 +273,11 @@ export class GroupReads {
       if (host.now() >= sliceEnd) break;
     }
     this.#stepping = this.#stepping.slice(done);
+  }
+
+  #respond(read: PendingRead, index: number, value: Uint8Array): void {
+    if (isBytes(value)) read.settle.resolve({ index, value: ownResponse(this.#deps.app, value) });
+    else read.settle.reject(queryFailed('it must return a Uint8Array: encode the value, or use typedApp'));
   }
 
   #query(read: PendingRead): void {
@@ -279,7 +292,7 @@ export class GroupReads {
       if (app.queryInSteps !== undefined) {
         const steps = app.queryInSteps(read.payload);
         const first = steps.next();
-        if (first.done === true) read.settle.resolve({ index, value: first.value });
+        if (first.done === true) this.#respond(read, index, first.value);
         else {
           this.#queue.addRunning(read);
           this.#stepping.push({ read, steps, index });
@@ -295,7 +308,7 @@ export class GroupReads {
         value.then(
           (v) => {
             if (!this.#queue.takeRunning(read)) return;
-            read.settle.resolve({ index, value: v });
+            this.#respond(read, index, v);
             this.#flush();
           },
           (error: unknown) => {
@@ -303,7 +316,7 @@ export class GroupReads {
           },
         );
       } else {
-        read.settle.resolve({ index, value });
+        this.#respond(read, index, value);
       }
     } catch (error) {
       read.settle.reject(queryFailed(error));

@@ -4,6 +4,8 @@ import type { Effect, Refusal } from '../../consensus/effects.js';
 import { needsReserve } from '../../consensus/replication/needs-reserve.js';
 import type { ConsensusState } from '../../consensus/state.js';
 import type { AccessRole } from '../../model/access.js';
+import { isBytes } from '../../internal/is-bytes.js';
+import { bytesError } from '../../model/copy-bytes.js';
 import { copyForCall } from '../../model/copy-for-call.js';
 import type { EntryDraft } from '../../model/entry-draft.js';
 import { EntryKind, MAX_WINDOW, type Proposal } from '../../model/entry.js';
@@ -30,6 +32,7 @@ import type { RaftApp } from '../../ports/app.js';
 import type { CallContext } from '../../ports/transport.js';
 import { sessionIdAt } from '../../sessions/session-id.js';
 import { sessionPayload } from '../../sessions/session-payload.js';
+import { ownResponse } from '../app/own-response.js';
 import type { Applied } from '../../sessions/session-table.js';
 import { retryDuringChanges } from '../calls/retry-during-changes.js';
 import type { Applier } from './applier.js';
@@ -133,6 +136,7 @@ export class GroupWrites {
     caller: WriteCaller,
   ): void {
     const refused =
+      bytesError(payload) ??
       refuseSequence(options) ??
       this.#refuseAnywhere(payload, options, failure) ??
       this.#submit(payload, options, origin, caller);
@@ -199,7 +203,7 @@ export class GroupWrites {
       resolve: (result) => {
         const { applier, failure } = this.#deps;
         const signal = origin?.signal ?? options.signal;
-        // A node that is cut off from the leader may never apply it.
+        // A node that is cut off from the leader may never apply the write.
         const timeout = Math.min(deadline - host.now(), host.limits.readTimeout);
         const ended = failure ?? errorBeforeStart({ signal, timeout });
         if (result.index <= applier.applied) caller.resolve(result);
@@ -268,7 +272,7 @@ export class GroupWrites {
     return this.#deps.consensus.state.configuration;
   }
 
-  /** Copies the payload before it returns. */
+  /** Queues a proposal for the end of the turn. Copies the payload before it returns. */
   #append(
     proposal: Proposal,
     options: CallerOptions,
@@ -348,7 +352,7 @@ export class GroupWrites {
     return undefined;
   }
 
-  /** Call it once for an entry: on a full disk, it counts against a budget. */
+  /** Claims disk space for an entry. Call it only once for each: on a full disk, it counts against a budget. */
   #takeSpace(bytes: number): StorageFullError | undefined {
     const { host, consensus } = this.#deps;
     if (host.admitToDisk(bytes, needsReserve(consensus.state))) return undefined;
@@ -488,7 +492,7 @@ export class GroupWrites {
     this.#proposals.takeUpTo(firstIndex + results.length - 1, (caller, index) => {
       const result = this.#deps.app.entryEvaluator?.responseToCaller?.(index) ?? results[index - firstIndex];
       invariant(result !== undefined, () => `no response at ${index}, where a command was proposed`);
-      if (result instanceof Uint8Array) caller.resolve({ index, value: result });
+      if (isBytes(result)) caller.resolve({ index, value: ownResponse(this.#deps.app, result) });
       else if (result instanceof RaftError) caller.reject(result);
       else caller.resolve(result);
     });

@@ -33,7 +33,7 @@ import type {
   TuneOptions,
 } from './administration.js';
 import type { MemberOption } from '../bootstrap/bootstrap.js';
-import { errorBeforeStart } from '../calls/bounded-call.js';
+import { errorBeforeStart, PromiseSettle } from '../calls/bounded-call.js';
 import { noSnapshots, notApplied } from '../calls/call-errors.js';
 import type {
   CallerOptions,
@@ -156,7 +156,7 @@ export class RaftGroup {
     warnOfUnknownOptions('RaftGroup.write', options, WRITE_OPTIONS);
     const { app, writes, failure } = this.#driver;
     return new Promise((resolve, reject) =>
-      writes.write(payload, options, failure, origin, rejectingRefusals(app, { resolve, reject })),
+      writes.write(payload, options, failure, origin, rejectingRefusals(app, new PromiseSettle(resolve, reject))),
     );
   }
 
@@ -443,7 +443,7 @@ export class RaftGroup {
     return this.getConfig();
   }
 
-  /** The changes are already validated. */
+  /** Applies changes of node settings, which are already validated. */
   #tuneNode({ consensus, compaction, limits }: NodeChanges): void {
     if (limits !== undefined) this.#driver.host.tuneLimits(limits);
     if (compaction !== undefined) this.tuneCompaction(compaction);
@@ -595,7 +595,7 @@ export class RaftGroup {
     return this.consensusState.refusal === 'secondCluster';
   }
 
-  /** @internal Includes peers that are not members. */
+  /** @internal The connected peers, including those that are not members. */
   get connectedPeers(): NodeId[] {
     return [...this.consensusState.peerStores.keys()];
   }

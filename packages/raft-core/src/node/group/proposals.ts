@@ -14,8 +14,13 @@ export interface WriteResult<T = Uint8Array> {
 /** Receives the result of a write. */
 export type WriteCaller = Settle<WriteResult<Uint8Array | undefined>>;
 
-/** A write that is not settled. The command itself is in the draft, and then in the log. */
-export interface PendingProposal extends Pick<Proposal, 'session' | 'sequence'> {
+/**
+ * A write that is not settled. The command itself is in the draft, and then in the log. It is a class for the reason
+ * that `PromiseSettle` gives.
+ */
+export class PendingProposal {
+  readonly session: number;
+  readonly sequence: number;
   readonly caller: WriteCaller;
   /** With `append`, the write succeeds once it is in the leader's log. Its final outcome is not reported. */
   readonly acknowledge: Acknowledge | 'append';
@@ -25,6 +30,20 @@ export interface PendingProposal extends Pick<Proposal, 'session' | 'sequence'> 
   readonly bytes: number;
   /** The entry, as long as it waits for `Evaluation` outside of the draft. */
   unevaluated: Proposal | undefined;
+
+  constructor(
+    proposal: Proposal,
+    caller: WriteCaller,
+    acknowledge: PendingProposal['acknowledge'],
+    versions: ValidationInfo,
+  ) {
+    this.session = proposal.session;
+    this.sequence = proposal.sequence;
+    this.caller = caller;
+    this.acknowledge = acknowledge;
+    this.versions = versions;
+    this.bytes = ENTRY_HEADER_BYTES + proposal.payload.length;
+  }
 }
 
 /** Proposals that were appended together. `callers[i]` belongs to index `firstIndex + i` until it is settled. */
@@ -41,7 +60,7 @@ export class Proposals {
   /** The commands of the queued writes, in order. */
   readonly draft = new EntryDraft();
   #queued: PendingProposal[] = [];
-  /** In the order of the log. */
+  /** The appended writes, in the order of the log. */
   #appended: Appended[] = [];
   /** The indexes of appended writes that are acknowledged on commit, in ascending order. */
   #onCommit: number[] = [];
@@ -71,26 +90,19 @@ export class Proposals {
     return this.#queued.some((each) => each.session === session && each.sequence === sequence);
   }
 
-  /** Copies the payload. */
+  /** Queues a write for the next turn. Copies the payload, unless `Evaluation` fills the draft. */
   queue(
     proposal: Proposal,
     caller: WriteCaller,
     acknowledge: PendingProposal['acknowledge'],
     versions: ValidationInfo,
   ): void {
-    const bytes = ENTRY_HEADER_BYTES + proposal.payload.length;
-    if (!this.#isEvaluated) this.draft.add(proposal);
-    this.#queued.push({
-      caller,
-      acknowledge,
-      versions,
-      bytes,
-      session: proposal.session,
-      sequence: proposal.sequence,
-      unevaluated: this.#isEvaluated ? proposal : undefined,
-    });
+    const pending = new PendingProposal(proposal, caller, acknowledge, versions);
+    if (this.#isEvaluated) pending.unevaluated = proposal;
+    else this.draft.add(proposal);
+    this.#queued.push(pending);
     this.#count++;
-    this.#bytes += bytes;
+    this.#bytes += pending.bytes;
   }
 
   /** Removes and returns the queued writes. Their commands stay in the draft until it is cleared. */

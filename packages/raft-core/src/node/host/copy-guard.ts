@@ -30,7 +30,7 @@ interface GuardedHost {
   readonly events: Events<HostEvents>;
 }
 
-/** Milliseconds. A peer refuses a copy within a second of its dial. */
+/** Milliseconds for which a process stays unchecked, at most. A peer refuses a copy within a second of its dial. */
 const CHECK_TIMEOUT = 3_000;
 
 const hasOthers = ({ configuration }: RaftGroup): boolean => membersOf(configuration).length > 1;
@@ -43,7 +43,7 @@ function ownMember({ configuration, consensusState: { identity } }: RaftGroup): 
 
 export class CopyGuard {
   readonly #host: GuardedHost;
-  /** Those of the host's own clients. */
+  /** The connections of the host's own clients. */
   readonly #connections = new Set<ClientConnection>();
   #hasMetLeader = false;
   /** The peers that may still refuse this process, while it is unchecked. */
@@ -64,7 +64,7 @@ export class CopyGuard {
     });
   }
 
-  /** Call it with the stored groups open, before the transport starts. */
+  /** Begins the unchecked state. Call it with the stored groups open, before the transport starts. */
   begin(clock: Clock): void {
     const deadline = clock.now() + CHECK_TIMEOUT;
     this.#isOverdue = () => clock.now() >= deadline;
@@ -138,7 +138,7 @@ export class CopyGuard {
       checkAddress: (address) => transport.checkAddress?.(address),
       connect: async (address, options) => {
         this.check();
-        // Even its own address may be that of the original.
+        // Even this host's own address may be that of the original.
         this.#requireChecked();
         if (address !== this.#host.address) this.#requireNoDoubt();
         const connection = await transport.connect(address, options);

@@ -250,22 +250,30 @@ export class HostGroups {
   }
 
   list(): HostedGroup[] {
-    const running = [...this.running].map(
-      ([id, { failure }]) => ({ id, state: failure === undefined ? 'running' : 'failed' }) as const,
+    return [...this.running.keys(), ...this.#stopped.keys(), ...this.#removing.keys()].flatMap(
+      (id) => this.find(id) ?? [],
     );
-    const stopped = [...this.#stopped.keys()].map((id) => ({ id, state: 'stopped' }) as const);
-    const removing = [...this.#removing.keys()].map((id) => ({ id, state: 'removing' }) as const);
-    return [...running, ...stopped, ...removing].map((group) => {
-      const replica = this.#deps.storage.numberOf(group.id);
-      return replica === 0 ? group : { ...group, replica };
-    });
+  }
+
+  find(id: GroupId): HostedGroup | undefined {
+    const state = this.#listedStateOf(id);
+    if (state === undefined) return undefined;
+    const replica = this.#deps.storage.numberOf(id);
+    return replica === 0 ? { id, state } : { id, state, replica };
+  }
+
+  #listedStateOf(id: GroupId): HostedGroup['state'] | undefined {
+    const running = this.running.get(id);
+    if (running !== undefined) return running.failure === undefined ? 'running' : 'failed';
+    if (this.#stopped.has(id)) return 'stopped';
+    return this.#removing.has(id) ? 'removing' : undefined;
   }
 
   removedReplica(id: GroupId): number | undefined {
     return this.#stateOf(id) === 'removed' ? this.#deps.storage.numberOf(id) : undefined;
   }
 
-  /** A group also passes through `#stopped` while it is created, started or removed. */
+  /** The stopped groups, except those that are in `#stopped` only while they are created, started or removed. */
   listStopped(): GroupId[] {
     return [...this.#stopped.keys()].filter((id) => !this.#changes.has(id));
   }
@@ -460,7 +468,7 @@ export class HostGroups {
     this.#deps.services.turns.add(driver);
   }
 
-  /** Idempotent, and safe to call after the group has failed or the host has closed. */
+  /** Stops a group gracefully. Idempotent, and safe to call after the group has failed or the host has closed. */
   readonly #end = async (driver: GroupDriver): Promise<void> => {
     const { id } = driver;
     if (!this.#isClosed)
@@ -482,7 +490,7 @@ export class HostGroups {
   async #unload(driver: GroupDriver): Promise<void> {
     const { id } = driver;
     driver.stop(new ClosedError(`group ${id}`));
-    // Repeated here, because `stop` does nothing for a group that has already failed.
+    // The next two calls repeat those of `stop`, which does nothing for a group that has already failed.
     this.#deps.services.dropWrites(id);
     this.#deps.services.contactsChanged(id, []);
     if (driver.applier.busy) this.#abandoned.add(driver.applier.app);

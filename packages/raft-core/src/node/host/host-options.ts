@@ -87,7 +87,7 @@ export interface HostOptions {
   /** @internal The token for `AppHost.threadCalls`. */
   readonly credential?: string | undefined;
   /**
-   * Checks whose findings appear in the status. The list is read at each status request. Everyone who may read the
+   * Checks whose findings appear in the status. Each status request of `main` runs them. Everyone who may read the
    * status sees their text.
    */
   readonly problems?: readonly ProblemCheck[] | undefined;

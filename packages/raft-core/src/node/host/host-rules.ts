@@ -113,7 +113,7 @@ const forwardRule: Rule<ForwardOptions> = (value, name, warn) => {
     name,
     warn,
   );
-  // Unlike `readOptions`, this refuses no unknown name.
+  // Unlike `readOptions`, this rule refuses no unknown name.
   warnOfUnknownOptions(name, input, FORWARD_NAMES);
   const known = Object.keys(FORWARD_NAMES).map((key) => [key, input[key as keyof ForwardOptions]]);
   return readOptions(name, Object.fromEntries(known), FORWARD_RULES, { warn, prefix: `${name}.` });
@@ -121,7 +121,7 @@ const forwardRule: Rule<ForwardOptions> = (value, name, warn) => {
 
 type CommonOptions = Omit<HostOptions, 'groups'> & { readonly services?: Mounting<unknown> | undefined };
 
-/** For the options that `RaftHost` and `RaftNode` have in common. */
+/** The rules for the options that `RaftHost` and `RaftNode` have in common. */
 export const HOST_RULES: OptionRules<CommonOptions> = {
   id: {
     required(value) {

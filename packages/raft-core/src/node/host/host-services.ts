@@ -20,7 +20,7 @@ import type { Scheduler, Wakeable } from './scheduler.js';
 
 export interface ConnectedPeer {
   readonly identity: PeerIdentity;
-  /** One object for all groups. */
+  /** The capabilities of the peer's build: one object for all groups. */
   readonly build: PeerBuild;
 }
 
@@ -35,19 +35,19 @@ export interface HostServices {
   readonly storage: GroupStorage;
   /** The smallest message size limit of this host's transport and of the peers that have announced one. */
   readonly maxMessageBytes: number;
-  /** Undefined: no group takes snapshots. */
+  /** The snapshot store. If it is undefined, no group takes snapshots. */
   readonly snapshots: SnapshotStore | undefined;
   /** Limits concurrent snapshot fetches over all groups. */
   readonly fetches: Semaphore;
   /** The current limits. */
   readonly limits: HostLimits;
-  /** Undefined if followers redirect calls instead of forwarding them. */
+  /** Forwards calls to the leader. Undefined if followers redirect them instead. */
   readonly forwarder: Forwarder | undefined;
   /** Replaces the limits for all groups. */
   tuneLimits(limits: HostLimits): void;
   readonly events: Events<HostEvents>;
   readonly clusterId: ClusterId;
-  /** Undefined if the host was started with the id of the cluster alone. */
+  /** The cluster's name. Undefined if the host was started with the id of the cluster alone. */
   readonly clusterName: string | undefined;
   readonly requests: Pick<PeerRequests, 'request'>;
   /** The members whose hosts are connected. */

@@ -1,5 +1,5 @@
 import { GroupNotFoundError, RaftError, type StorageFailedError } from '../../model/errors.js';
-import { nodeId, type ClusterId, type GroupId, type NodeId } from '../../model/ids.js';
+import { DEFAULT_GROUP, nodeId, type ClusterId, type GroupId, type NodeId } from '../../model/ids.js';
 import { NO_GROUP, type ReceivedEnvelope } from '../../model/messages.js';
 import { membersOf } from '../../model/configuration.js';
 import { hostOfReplica, numberOfReplica, replicaId } from '../../model/replica-ids.js';
@@ -81,6 +81,8 @@ export interface MountingHostOptions extends HostOptions {
 }
 
 const GROUP_CALL_OPTIONS = { signal: true, whileListening: true, evenIfAbsent: true };
+/** Checking a group takes microseconds, so a stream of status requests spends a few percent of a core on checks. */
+const CHECKS_REUSE_MS_PER_GROUP = 0.25;
 
 /**
  * One node: a transport, a storage and any number of groups. Inputs step the groups' consensus immediately. Their
@@ -118,13 +120,17 @@ export class RaftHost {
   readonly #service: Service;
   /** @internal Runs the checks of the option `problems`. */
   readonly failedChecks: () => readonly FailedCheck[];
-  /** @internal What a status request adds to the status of each group. */
-  readonly condition: () => HostCondition;
-  /** @internal Set by the continuous backup, which runs outside the core. */
+  /**
+   * @internal What a status request adds to the status of a group. Its checks look at all groups, and a survey or a
+   * backup requests the status of each. So any group but the default one may get a recent result of the checks.
+   */
+  readonly condition: (group?: GroupId) => HostCondition;
+  #lastChecks: { readonly result: HostCondition; readonly at: number } | undefined;
+  /** @internal The state of the continuous backup. Set by that backup, which runs outside the core. */
   backupStatus: (() => BackupStatus) | undefined;
-  /** @internal Set likewise: whether the archive no longer needs a group's log up to an index. Never rejects. */
+  /** @internal Set by the backup: whether the archive no longer needs a group's log up to an index. Never rejects. */
   isArchived: ((group: GroupId, index: number) => Promise<boolean>) | undefined;
-  /** @internal Set by the monitoring, which also runs outside the core. */
+  /** @internal Readiness and the last migration. Set by the monitoring, which runs outside the core. */
   deployStatus: (() => Pick<HostCondition, 'ready' | 'lastMigration'>) | undefined;
   #mounts = new Mounts([]);
   readonly #build: BuildVersions;
@@ -138,7 +144,7 @@ export class RaftHost {
   #maxMessageBytes: number;
   #peersChanged = false;
   #hasSystemClock = false;
-  /** False with a custom clock: it may not advance, so a store that hangs would block the shutdown. */
+  /** No audit runs with a custom clock: that may not advance, so a store that hangs would block the shutdown. */
   #auditsSnapshots = false;
   #closing: Promise<void> | undefined;
   #shuttingDown: Promise<void> | undefined;
@@ -193,16 +199,12 @@ export class RaftHost {
     if (options.forward !== undefined)
       this.#forwarder = new Forwarder(options.forward, () => this.#limits, options.clock);
     this.failedChecks = () => failedChecks(options.problems);
-    this.condition = () => {
-      const problems = [...this.failedChecks(), ...this.#outdatedMembers(), ...(this.#audit?.problems() ?? [])];
-      const backup = this.backupStatus?.();
-      return {
-        date: dateOf(options.clock),
-        ...(problems.length > 0 && { problems }),
-        ...(backup && { backup }),
-        ...this.deployStatus?.(),
-        ...(this.groups.size > 1 && { groupCount: this.groups.size }),
-      };
+    this.condition = (group = DEFAULT_GROUP) => {
+      const { size } = this.groups;
+      const maxAge = group === DEFAULT_GROUP ? 0 : (size - 1) * CHECKS_REUSE_MS_PER_GROUP;
+      if (this.#lastChecks === undefined || options.clock.now() - this.#lastChecks.at >= maxAge)
+        this.#lastChecks = { result: this.#runChecks(), at: options.clock.now() };
+      return { date: dateOf(options.clock), ...this.#lastChecks.result, ...(size > 1 && { groupCount: size }) };
     };
     this.#service = new Service(
       (group) => this.group(group),
@@ -218,7 +220,10 @@ export class RaftHost {
         await storage.eraseCompacted?.((step) => this.#disk.exclusively(step));
         return storage.eraseCompacted !== undefined || !storage.capabilities.durable;
       },
-      async () => await this.#audit?.request(),
+      async () => {
+        await this.#audit?.request();
+        this.#lastChecks = undefined;
+      },
       this.copyGuard,
     );
     const handlers: DiskWriterHandlers = {
@@ -233,7 +238,7 @@ export class RaftHost {
       },
       onFull: (full) => {
         this.events.emit('diskFull', { full });
-        // Set before the entries are stored: a follower that rests after that could not report it.
+        // Set `lacksSpace` before the entries are stored: a follower that rests after that could not report it.
         const lacksSpace = full && options.storage.checkSpace !== undefined;
         for (const { consensus } of this.#groups.drivers.values()) consensus.setLacksSpace(lacksSpace);
       },
@@ -341,7 +346,8 @@ export class RaftHost {
   }
 
   /**
-   * Programs rely on a sole voter leading right after its start. Skipped with a custom clock, which may not advance.
+   * Waits while a sole voter listens for an older cluster, because programs rely on it leading right after its start.
+   * Skipped with a custom clock, which may not advance.
    */
   async #awaitListening(signal?: AbortSignal): Promise<void> {
     const listening = this.#groups.soleVoterListensUntil - this.#clock.now();
@@ -439,7 +445,10 @@ export class RaftHost {
     return envelopeGroup(group, this.#replicas.numberOf(group), numberOfReplica(to));
   }
 
-  /** A refused member would otherwise only appear as not connected. A leader also dials nodes that it has removed. */
+  /**
+   * Reports the members that are refused for their build, which would otherwise only appear as not connected. Other
+   * peers are left out, because a leader also dials nodes that it has removed.
+   */
   #outdatedMembers(): FailedCheck[] {
     const isMember = (peer: string): boolean =>
       [...this.groups.values()].some((group) =>
@@ -588,6 +597,17 @@ export class RaftHost {
   /** Every group that the storage of this host holds, in whatever state. */
   listGroups(): HostedGroup[] {
     return this.#groups.list();
+  }
+
+  /** @internal The item of `listGroups` for one group, without the cost of the list. */
+  findGroup(id: GroupId): HostedGroup | undefined {
+    return this.#groups.find(id);
+  }
+
+  #runChecks(): HostCondition {
+    const problems = [...this.failedChecks(), ...this.#outdatedMembers(), ...(this.#audit?.problems() ?? [])];
+    const backup = this.backupStatus?.();
+    return { ...(problems.length > 0 && { problems }), ...(backup && { backup }), ...this.deployStatus?.() };
   }
 
   /** @internal The use of two limits: the connections of this host's clients, and the sessions of its fullest group. */

@@ -16,14 +16,15 @@ type Groups = ReadonlyMap<GroupId, { readonly consensus: { readonly state: State
 /** The time of a node's last removal, in milliseconds since 1970. */
 export type RemovalTimes = (node: NodeId) => number | undefined;
 
-/** Certificates have whole seconds, so one from the second of the removal counts as newer. */
+/** Whether a removal revokes a certificate. Those have whole seconds, so one of the same second counts as newer. */
 export function revokes(time: number | undefined, certificateDate: number): time is number {
   return time !== undefined && certificateDate + 1_000 <= time;
 }
 
 /**
- * The commit index may lag after a start, but a configuration proves that the one before it is committed (rule 7).
- * The first entry of a term proves nothing: it may raise the cluster version above an uncommitted change.
+ * A node's last committed removal. The commit index may lag after a start, but a configuration proves that the one
+ * before it is committed (rule 7). The first entry of a term proves nothing: it may raise the cluster version above an
+ * uncommitted change.
  */
 function committedRemoval({ configurations, commitIndex, log }: State, node: NodeId): Removal | undefined {
   let { index } = configurations.current;

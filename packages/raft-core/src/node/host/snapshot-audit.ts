@@ -50,7 +50,7 @@ async function inParallel<T>(items: readonly T[], step: (item: T) => Promise<boo
 
 export class SnapshotAudit {
   readonly #deps: SnapshotAuditDeps;
-  /** An entry counts only while its tag is the recorded one. */
+  /** The snapshots that were found missing. An entry counts only while its tag is the recorded one. */
   readonly #missing = new Map<GroupId, SnapshotTag>();
   readonly #stop = new AbortController();
   #requested: Promise<void> | undefined;
@@ -77,7 +77,7 @@ export class SnapshotAudit {
     return waitAtMost(this.#deps.clock, this.#sharedRound(), REQUEST_TIMEOUT, this.#stop.signal);
   }
 
-  /** The last chance to store a state that is only in memory. */
+  /** Checks all groups at a shutdown, which is the last chance to store a state that is only in memory. */
   beforeShutdown(): Promise<void> {
     return waitAtMost(this.#deps.clock, this.#round(), SHUTDOWN_TIMEOUT, this.#stop.signal);
   }
@@ -144,7 +144,7 @@ export class SnapshotAudit {
     await inParallel(this.#stillMissing(), (group) => this.#replace(group).then(() => true));
   }
 
-  /** Never rejects. @returns false if the store has failed. */
+  /** Checks that a group's recorded snapshot exists. Never rejects. @returns false if the store has failed. */
   async #check(group: GroupId, timeout: number): Promise<boolean> {
     const { clock, store, drivers } = this.#deps;
     const driver = drivers.get(group);
@@ -155,7 +155,7 @@ export class SnapshotAudit {
     const stopListening = onAbort(this.#stop.signal, () => end.abort());
     try {
       if (await snapshotExists(store, tag, end.signal)) this.#missing.delete(group);
-      // A newer snapshot may have replaced it meanwhile.
+      // A newer snapshot may have replaced the missing one meanwhile.
       else if (this.#isRecorded(group, tag)) this.#noteMissing(group, tag);
       return true;
     } catch (error) {

@@ -31,7 +31,7 @@ export interface CompactionOptions {
   readonly interval: number;
   /** Entries before a snapshot that are retained for slightly lagging followers. Also limited by `trailingBytes`. */
   readonly trailingEntries: number;
-  /** The same limit in bytes. */
+  /** The limit of `trailingEntries` in bytes. */
   readonly trailingBytes: number;
   /**
    * The most log that is retained while a follower fetches a snapshot, so that it can catch up afterwards, or for an
@@ -103,7 +103,7 @@ export function compactionOptions(
   return base.applyTime === Infinity ? { ...options, applyTime: APPLY_TIME } : options;
 }
 
-/** The flags of the servers take integers, so the largest one counts as `Infinity`. */
+/** Whether `entries` or `bytes` limits the log. Server flags take integers, so the largest counts as `Infinity`. */
 function limitsLog({ entries, bytes }: CompactionOptions): boolean {
   return Math.min(entries, bytes) < Number.MAX_SAFE_INTEGER;
 }

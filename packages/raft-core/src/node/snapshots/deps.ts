@@ -15,7 +15,7 @@ import type { LogReads } from '../disk/log-reads.js';
 
 /** The interface between snapshots and replica comparison: see `Comparison`. */
 export interface SnapshotComparison {
-  /** Defined while the replica has diverged. Its snapshots are not served then. */
+  /** The error for calls while the replica has diverged. Its snapshots are not served then. */
   readonly refusal: RaftError | undefined;
   blocksSnapshot(isRequested: boolean): boolean;
   readonly mayLoseResults: boolean;
@@ -50,7 +50,7 @@ export interface SnapshotDeps {
   /** Everything up to `index` is part of the app's state now, though it was not applied here. */
   installed(index: number): void;
   send(to: NodeId, message: TransferMessage): void;
-  /** Deadlines may have changed. */
+  /** Wakes the group, because deadlines may have changed. */
   wake(): void;
   stop(error: RaftError): void;
 }

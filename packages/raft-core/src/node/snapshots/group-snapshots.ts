@@ -38,7 +38,7 @@ export class GroupSnapshots {
   readonly #deps: SnapshotDeps;
   readonly #retention: SnapshotRetention;
   readonly #creator: SnapshotCreator;
-  /** Created with the first export. */
+  /** Exports complete snapshots of a durable state. Created with the first export. */
   #exporter: SnapshotExporter | undefined;
   #throttle: WriteThrottle | undefined;
   readonly #receiver: SnapshotReceiver;
@@ -266,7 +266,7 @@ export class GroupSnapshots {
     }
   }
 
-  /** Resolves with undefined if the group has stopped before the turn of `change`. */
+  /** Runs `change` after the earlier ones. Resolves with undefined if the group has stopped before its turn. */
   #inTurn<T>(change: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
     const { stop, done: previous } = this.#saving ?? { stop: new AbortController(), done: Promise.resolve() };
     const result = previous.then(() => (this.#stopped ? undefined : change(stop.signal)));
@@ -335,7 +335,7 @@ export class GroupSnapshots {
     await this.#retention.deleteOlder(index);
   }
 
-  /** More of the log may be durable. */
+  /** Lets a finished snapshot be recorded, because more of the log may be durable. */
   durable(): void {
     this.#creator.durable();
   }
@@ -387,7 +387,7 @@ export class GroupSnapshots {
 
   /** Prunes older snapshots and resolves waiting callers, after a snapshot was recorded or installed. */
   #replaced(record: TaggedRecord): void {
-    // False at startup, which keeps partial fetches so that they can resume.
+    // `isNew` is false at startup, which keeps partial fetches so that they can resume.
     const isNew = this.#retention.recorded(record.tag);
     this.#retention.prune();
     if (isNew && !this.#receiver.isBusy && !this.#creator.isMaking && !this.#isExporting) this.#retention.collect(true);

@@ -16,12 +16,12 @@ import { storePieces } from './stored.js';
 
 const ROLLBACK_STORE = `${'0'.repeat(31)}1` as StoreId;
 
-/** As `divergedOwnerOf`. A repair that follows the backup must not replace it. */
+/** The owner of the rollback backup, separate as in `divergedOwnerOf`. A later repair must not replace the backup. */
 export function rollbackOwnerOf(owner: SnapshotOwner): SnapshotOwner {
   return { ...owner, store: ROLLBACK_STORE };
 }
 
-/** See `LogSwitch.saveBackup`. One from before a restart is used again, if it is recent enough. */
+/** See `LogSwitch.saveBackup`. A backup from before a restart is used again, if it is recent enough. */
 export async function saveRollbackBackup(
   deps: SnapshotDeps,
   { from, clusterVersion, isReadable }: RollbackBackupOptions,

@@ -35,7 +35,7 @@ export class SnapshotCreator {
   readonly #options: () => CompactionOptions;
   readonly #hooks: SnapshotCreatorHooks;
   #making: Job | undefined;
-  /** Made, but not recorded yet: its last entry may not be durable here. */
+  /** The snapshot that is made, but not recorded yet: its last entry may not be durable on this node. */
   #made: (TaggedRecord & { readonly begun: number }) | undefined;
   #recording: Promise<void> | undefined;
   #wanted = false;

@@ -24,7 +24,7 @@ async function requireResource(store: SnapshotStore, tag: SnapshotTag, signal: A
   for await (const _ of abortable(store.open(tag, { length: 1, signal }), signal)) break;
 }
 
-/** A shared part is older than its manifest, so it expires first. */
+/** Checks that all parts of a manifest exist. A shared part is older than its manifest, so it expires first. */
 async function requireParts(store: SnapshotStore, manifest: SnapshotTag, signal: AbortSignal): Promise<void> {
   const parts = await decodeManifest(abortable(store.open(manifest, { signal }), signal));
   const owner = partOwnerOf((parseSnapshotTag(manifest) as NamedSnapshot).owner);

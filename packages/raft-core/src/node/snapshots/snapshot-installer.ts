@@ -26,7 +26,7 @@ function withAdvice(error: unknown): unknown {
 export interface SnapshotInstallerHooks {
   /** Whether installing the recorded snapshot may be retried, because no other is about to replace it. */
   mayTryAgain(): boolean;
-  /** The app has this state. */
+  /** The app has the state of `record`. */
   installed(record: TaggedRecord): void;
   /** The app has no state any more. */
   unreadable(record: TaggedRecord): void;
@@ -57,7 +57,7 @@ export class SnapshotInstaller {
     return this.#rereadAt;
   }
 
-  /** The applier must be paused and idle. */
+  /** Begins to install a snapshot. The applier must be paused and idle. */
   begin(record: TaggedRecord): void {
     const stop = new AbortController();
     this.#rereadAt = Infinity;

@@ -21,7 +21,7 @@ interface Verification {
   readonly tag: SnapshotTag;
   /** No further check begins before this time. */
   nextAt: number;
-  /** Consecutive checks that could not read it. */
+  /** Consecutive checks that could not read the snapshot. */
   failures: number;
 }
 

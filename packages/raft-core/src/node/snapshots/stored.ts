@@ -25,7 +25,7 @@ export function isDamage(error: unknown): boolean {
 /** What the node keeps beside the app's state after the entry at `index`. */
 export interface LoadedState {
   readonly index: number;
-  /** Log time of that entry, in milliseconds. */
+  /** Log time of the entry at `index`, in milliseconds. */
   readonly time: number;
   readonly sessions: SessionTable;
   readonly outcomes: Outcomes;
@@ -39,7 +39,7 @@ export class RecordedSnapshot implements StoredSnapshot {
   readonly index: number;
   readonly term: number;
   readonly time: number;
-  /** From the header, once the resource was opened. */
+  /** The digests from the header, once the resource was opened. */
   digests: StoredDigests = {};
   position: AppliedPosition | undefined;
   readonly #store: SnapshotStore;
@@ -99,7 +99,7 @@ export class RecordedSnapshot implements StoredSnapshot {
     return { index: this.index, time: this.time, sessions, outcomes, digests: this.digests };
   }
 
-  /** Only errors thrown here count as read errors, not those of the consumer. */
+  /** Reads the next piece of the state. Only its errors count as read errors, not those of the consumer. */
   async #next(state: AsyncGenerator<Uint8Array, void, undefined>): Promise<IteratorResult<Uint8Array, void>> {
     try {
       return await state.next();

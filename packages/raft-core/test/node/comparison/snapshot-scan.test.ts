@@ -140,6 +140,16 @@ describe('the scan of snapshots', () => {
     expect([failures.length, views().sort(), alarms, sums()]).to.deep.equal([1, [0, 1, 1], [], [3, 3, 3]]);
   });
 
+  it('reports a view that has no bytes, instead of taking it for an empty state', async () => {
+    const [leader] = await deployed();
+    const failures: unknown[] = [];
+    leader.host?.events.on('digestFailed', ({ error }) => failures.push(error));
+    appOf(leader).snapshot = () => ({ read: () => [new ArrayBuffer(8) as never] });
+    await write();
+    expect(String(failures)).to.include('must be a Uint8Array, not ArrayBuffer');
+    expect(alarms).to.deep.equal([]);
+  });
+
   it('does not scan while a member lacks cluster version 11', async () => {
     await three(PLAIN);
     const older = new SnapshotCluster(['a', 'b', 'c']);

@@ -1,3 +1,4 @@
+import { getEventListeners } from 'node:events';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { Semaphore } from '../../../src/node/snapshots/transfer/semaphore.js';
@@ -61,5 +62,39 @@ describe('semaphore slots', () => {
     slots.resize(2);
     await settled();
     expect(granted).to.have.length(5);
+  });
+
+  it('are awaited with one listener for each signal, which ends with its last waiter', async () => {
+    const slots = new Semaphore(1);
+    const { signal } = new AbortController();
+    for (let round = 0; round < 2; round++) {
+      const taken = Array.from({ length: 100 }, () => slots.take(signal));
+      for (const [at, each] of taken.entries()) {
+        const release = await each;
+        expect(getEventListeners(signal, 'abort')).to.have.length(at < 99 ? 1 : 0);
+        release();
+      }
+    }
+  });
+
+  it('skip all waiters of an aborted signal, and keep the order of the others', async () => {
+    const slots = new Semaphore(0);
+    const source = new AbortController();
+    const events: string[] = [];
+    const done = [source.signal, never, source.signal, never].map((signal, at) =>
+      slots.take(signal).then(
+        (release) => {
+          events.push(`granted ${at}`);
+          release();
+        },
+        () => events.push(`aborted ${at}`),
+      ),
+    );
+    source.abort();
+    await settled();
+    expect(await slots.take(source.signal).catch((error: unknown) => error)).to.include({ code: 'ABORTED' });
+    slots.resize(1);
+    await Promise.all(done);
+    expect(events).to.deep.equal(['aborted 0', 'aborted 2', 'granted 1', 'granted 3']);
   });
 });

@@ -54,7 +54,7 @@ export function offer(realm: string | undefined): SnapshotOffer {
   return { type: 'snapshotOffer', term: 4, record: { ...record, configuration }, realm };
 }
 
-/** One of every kind, and both forms of those that have two. */
+/** One peer message of every kind, and both forms of the kinds that have two. */
 export const EVERY_MESSAGE: readonly PeerMessage[] = [
   { type: 'preVoteRequest', term: 4, lastIndex: 12, lastTerm: 3 },
   { type: 'preVoteReply', term: 4, granted: true },
@@ -107,7 +107,7 @@ export const QUERY: QueryRequest = {
   payload: pattern(30),
 };
 
-/** One of every kind, and both forms of those that have two. */
+/** One membership change of every kind, and both forms of the kinds that have two. */
 export const EVERY_CHANGE: readonly MemberChange[] = [
   { type: 'add', id: nodeId('d'), address: 'ws://127.0.0.1:7004', role: 'learner' },
   { type: 'add', id: nodeId('e'), address: 'x'.repeat(MAX_ADDRESS), role: 'voter' },

@@ -43,7 +43,7 @@ export class Administrator {
     });
   }
 
-  /** Continues after `stop`, because a node that was added again must be able to join. */
+  /** Empties the disks of removed nodes, even after `stop`: a node that was added again must be able to join. */
   #emptyRemovedDisks(): void {
     const { kernel, nodes, ledgers } = this.#cluster;
     kernel.after(this.#random.between(0, 2 * this.#cluster.consensus.electionTimeoutMax), () => {
@@ -62,7 +62,7 @@ export class Administrator {
     });
   }
 
-  /** Often late, so that an id returns while its node still has the old certificate. */
+  /** Replaces a revoked certificate, often late, so that an id returns while its node still has the old one. */
   #replaceRevokedCertificate(node: SimNode): void {
     const { membership } = this.#cluster.ledger(0);
     if (!membership.revokes(node.id, node.certificateDate) || (!this.#stopped && this.#random.chance(0.5))) return;
@@ -123,7 +123,7 @@ export class Administrator {
     return Array.from({ length: count }, () => this.#drawChange(configuration, outside.pop()));
   }
 
-  /** Independent draws seldom remove an id and add it again within one run. */
+  /** Removes a member, or adds a removed id again. Independent draws seldom do both to an id within one run. */
   #drawTowardsReturn(configuration: Configuration): MemberChange {
     const { removed = [], voters } = configuration;
     if (removed.length === 0 || voters.length >= MAX_VOTERS)

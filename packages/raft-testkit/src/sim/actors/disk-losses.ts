@@ -105,7 +105,7 @@ export class DiskLosses {
     });
   }
 
-  /** The next starts fail: when the host is about to listen, or already after its storage was opened. */
+  /** Makes the node's next starts fail: when the host is about to listen, or already after its storage was opened. */
   #failStarts(node: SimNode): void {
     const { failedStarts = 0 } = this.#settings;
     if (failedStarts === 0) return;
@@ -128,7 +128,7 @@ export class DiskLosses {
     });
   }
 
-  /** Runs even after `stop`, because a recovery must finish. */
+  /** Schedules `run`, which runs even after `stop`, because a recovery must finish. */
   #later(delay: number, run: () => void): void {
     this.#cluster.kernel.after(delay, run);
   }

@@ -56,7 +56,7 @@ export class NewGroups {
     return index;
   }
 
-  /** A group without a record needs all its members, so one with a new disk takes part until there is a leader. */
+  /** A group without a record needs all its members, so a member with a new disk bootstraps until there is a leader. */
   #bootstraps(node: SimNode, { index, stores }: NewGroup): boolean {
     if (stores.get(node) === node.disk.store) return true;
     return !this.hasRecords && stores.has(node) && this.#cluster.ledger(index).newestLeadership === 0;

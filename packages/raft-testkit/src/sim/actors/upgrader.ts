@@ -26,7 +26,7 @@ function sessionLimits(random: SimRandom): Partial<GroupSettings> {
 /**
  * Switches nodes between the last release and this build, one at a time, raises the cluster version above the floor
  * whether or not all members support it, and changes group settings. It never downgrades once that raise may have taken
- * effect. A node that still runs the older build after it stops by itself, and is upgraded.
+ * effect. After the raise, a node that still runs the older build stops by itself, and is upgraded.
  */
 export class Upgrader {
   readonly #cluster: SimCluster;

@@ -11,9 +11,9 @@ const CALL_TIMEOUT_MS = 300_000;
 /** Simulated milliseconds in which the clients must return after the faults. */
 const FINISH_MS = 2 * CALL_TIMEOUT_MS;
 
-/** What the clients of a simulated run get. A run repeats only if they take all time and chance from here. */
+/** What the clients of a simulated run get. A run repeats only if they take all time and randomness from it. */
 export interface ClientWorld {
-  /** For `new RaftClient(options)`, as often as you like. The `timeout` outlasts the faults. */
+  /** The options for `new RaftClient(options)`, for any number of clients. The `timeout` outlasts the faults. */
   readonly options: {
     readonly transport: ClientTransport;
     readonly endpoints: readonly string[];

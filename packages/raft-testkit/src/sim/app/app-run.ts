@@ -21,7 +21,7 @@ import { describeThrown } from './describe-thrown.js';
 export interface AppUnderTest {
   /** Makes a new, empty app. It is called at each start of each node. */
   readonly app: () => RaftApp;
-  /** Called once. It calls the cluster, and throws if a result is wrong. */
+  /** The load, which is run once. It calls the cluster, and throws if a result is wrong. */
   readonly clients: (world: ClientWorld) => Promise<unknown>;
 }
 
@@ -94,13 +94,13 @@ export class AppRun {
     this.#clients = new AppClients(cluster, scenario, this.#subject.clients);
   }
 
-  /** Call it when the faults have ended. */
+  /** Runs until the clients have returned. Call it when the faults have ended. */
   async finishClients(cluster: SimCluster): Promise<void> {
     endDelays(cluster);
     await this.#clients?.finish();
   }
 
-  /** For a cluster that has recovered. */
+  /** Checks that all members have the same state. The cluster must have recovered. */
   async compareReplicas(cluster: SimCluster): Promise<void> {
     const { kernel, consensus, nodes } = cluster;
     // The nodes compare the last responses meanwhile.

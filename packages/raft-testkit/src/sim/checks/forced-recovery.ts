@@ -15,7 +15,7 @@ function leaderOf(replicas: readonly EraReplica[]): RaftGroup | undefined {
   return replicas.find(({ group }) => group?.consensusState.role === 'leader')?.group;
 }
 
-/** If each side has removed the other, neither dials, and they do not meet. */
+/** Whether the replica has removed `others`. If each side has removed the other, neither dials, so they never meet. */
 function hasRemoved({ group }: EraReplica, others: readonly EraReplica[]): boolean {
   return group !== undefined && !others.some(({ node }) => findMember(group.consensusState.configuration, node.id));
 }
@@ -56,7 +56,7 @@ export class ForcedRecoveryCheck {
     const survivors = this.#replicas.filter((each) => !lost.includes(each));
     if (voters.length === 0 || survivors.length === 0) return;
     for (const each of lost) each.history = undefined;
-    // One at a time, so that their logs differ.
+    // Cut the survivors off one at a time, so that their logs differ.
     for (const { node } of survivors) {
       for (const other of lost) {
         network.cut(node.index, other.node.index);
@@ -66,7 +66,7 @@ export class ForcedRecoveryCheck {
     }
     if (random.chance(0.5)) this.#change(lost, { type: 'remove', id: random.pick(survivors).node.id });
     await this.#recover(survivors);
-    // These meet the recovered group only after their names have returned.
+    // The late replicas meet the recovered group only after their names have returned.
     const late = lost.filter(() => random.chance(0.3));
     for (const each of late) each.kill();
     network.healAll();

@@ -91,7 +91,7 @@ export class GroupChecker {
     return this.#state;
   }
 
-  /** False if the group has failed, because it may have stopped in the middle of a step. */
+  /** Whether the state can be checked. A group that has failed may have stopped in the middle of a step. */
   get #isConsistent(): boolean {
     const { failure } = this.#group;
     return failure === undefined || failure.code === 'REMOVED' || failure.code === 'CLOSED';
@@ -243,7 +243,7 @@ export class GroupChecker {
       this.#fail('quorum', `commits ${index} of term ${term}, which is not synced at a majority`);
   }
 
-  /** Rule 20: the first entry of a leader has the floor, so it logs no command below that. */
+  /** Rule 20: the first entry of a leader has the floor, so the leader logs no command below that version. */
   #checkFloor({ leadership, configurations, build }: Readonly<ConsensusState>): void {
     if (leadership === undefined) return;
     const { clusterVersion } = configurations.at(leadership.termStart).configuration;

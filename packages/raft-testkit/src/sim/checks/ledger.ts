@@ -126,12 +126,12 @@ export class Ledger {
     return this.#committed.length - 1;
   }
 
-  /** Undefined above `committed`. */
+  /** The term of a committed entry. Undefined above `committed`. */
   committedTerm(index: number): number | undefined {
     return this.#committed[index];
   }
 
-  /** The next entry, of `term`, is committed by the leader of `leaderTerm`. */
+  /** Records that the leader of `leaderTerm` has committed the next entry, which is of `term`. */
   commits(term: number, leaderTerm: number): void {
     this.#committed.push(term);
     const configuration = this.#configurations.get(this.committed * TERM_SPACE + term);

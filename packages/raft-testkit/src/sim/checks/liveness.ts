@@ -12,7 +12,7 @@ import { QUIET_NETWORK } from '../network/network-settings.js';
 const RECOVERY_ELECTION_TIMEOUTS = 30;
 /** Additional milliseconds for each entry that a node may have to catch up on, one message at a time. */
 const CATCH_UP_MS_PER_ENTRY = 8;
-/** Enough for the largest state of a scenario. */
+/** The most writes that are sent to drive a state check. They are enough for the largest state of a scenario. */
 const STATE_CHECK_WRITES = 4;
 /** Milliseconds before another try. */
 const RETRY_MS = 20;

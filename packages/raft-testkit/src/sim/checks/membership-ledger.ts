@@ -11,7 +11,7 @@ export class MembershipLedger {
   readonly revoked = new Set<string>();
   readonly #violate: (rule: string, what: string) => void;
   readonly #removed = new Set<string>();
-  /** Each entry has an id and a store. */
+  /** The seats of removed members. Each entry has an id and a store. */
   readonly #removedSeats = new Set<string>();
   /** The highest replica number that each host has had. */
   readonly #numbers = new Map<string, number>();

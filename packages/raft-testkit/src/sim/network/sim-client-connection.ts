@@ -274,7 +274,7 @@ export class SimClientConnection implements ClientConnection {
     };
   }
 
-  /** Returns undefined if the call fails immediately. */
+  /** Begins the client's side of a call. Returns undefined if the call fails immediately. */
   #begin(request: AnyRequest, options: CallOptions, onFailure: (error: RaftError) => void): ClientCall | undefined {
     const { signal, timeout } = options;
     if (this.#ended !== undefined) onFailure(this.#ended('not_applied'));
@@ -329,7 +329,7 @@ export class SimClientConnection implements ClientConnection {
     return Promise.resolve();
   }
 
-  /** The client's process is gone. */
+  /** Drops the connection, because the client's process is gone. */
   drop(): void {
     this.#unsubscribe();
     this.#onEnd();
@@ -368,7 +368,7 @@ class ClientCall {
     };
   }
 
-  /** Returns false if the call has already ended. */
+  /** Ends the call. Returns false if it has already ended. */
   finish(): boolean {
     if (this.#isOver) return false;
     this.#isOver = true;

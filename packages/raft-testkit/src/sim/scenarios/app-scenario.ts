@@ -27,7 +27,8 @@ export function drawAppScenario(random: SimRandom, makesSnapshots: boolean, fixe
       corrupt: 0,
       // A host mounts the services of an app once, so they would outlive a restart of only the group.
       restartGroup: 0,
-      // To an app this is a crash. A client gives up a call that meets the failed node twice, which is no app's fault.
+      // To an app, a failed disk is a crash. A client gives up a call that meets the failed node twice, which is no
+      // app's fault.
       fail: 0,
     },
   };

@@ -29,7 +29,7 @@ export function drawScenario(random: SimRandom, fixedNodes?: number): Scenario {
   return withEmptyStarts(complete, random);
 }
 
-/** An empty duplicate would rightly say that its silent original is empty. */
+/** May add empty starts, but not with duplicates: an empty one would rightly say that its silent original is empty. */
 function withEmptyStarts(scenario: Scenario, random: SimRandom): Scenario {
   const { nodes, groups, duplicates } = scenario;
   if (nodes === 1 || groups > 5 || duplicates !== undefined || !random.chance(0.3)) return scenario;
@@ -42,7 +42,10 @@ function withForcedRecovery(scenario: Scenario, random: SimRandom): Scenario {
   return isPossible && random.chance(0.25) ? { ...scenario, forcedRecovery: true } : scenario;
 }
 
-/** A duplicate would rightly replace an original that is down, and an older build renews nobody. */
+/**
+ * May let nodes return with empty disks, but not with duplicates or older builds. A duplicate would rightly replace an
+ * original that is down, and an older build renews no member.
+ */
 function withEmptyReturns(scenario: Scenario, random: SimRandom): Scenario {
   const { losses, membership, groups, nodes, duplicates, restless = 0, newGroups, growth } = scenario;
   if (duplicates !== undefined || restless > 0 || nodes === 1 || !random.chance(0.5)) return scenario;
@@ -171,7 +174,7 @@ function lateMemberAtFailover(scenario: Scenario): Scenario {
   };
 }
 
-/** No disk is lost: a group that waits for a new disk would rightly accept an empty second process. */
+/** Adds second processes, and no disk losses: a group that waits for a new disk would rightly accept an empty one. */
 function duplicates(scenario: Scenario, random: SimRandom): Scenario {
   return {
     ...without(withNodes(scenario, Math.max(2, scenario.nodes)), 'losses'),

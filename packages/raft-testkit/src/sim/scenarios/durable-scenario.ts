@@ -9,7 +9,7 @@ export function durableReplay(seed: number, nodes?: number): Replay {
   return { seed, scenario: withDurableState(drawScenario(new SimRandom(seed), nodes), seed) };
 }
 
-/** Gives the apps of a scenario a durable state. It has its own generator, so the rest is as without it. */
+/** Gives the apps of a scenario a durable state. A separate generator leaves the other draws unchanged. */
 function withDurableState(scenario: Scenario, seed: number): Scenario {
   const random = new SimRandom(seed + 0xd15c);
   const timeout = scenario.consensus.electionTimeoutMin;

@@ -22,7 +22,7 @@ export interface FaultWeights {
   readonly fail: number;
   readonly clock: number;
   readonly place: number;
-  /** Absent: 0, as in older scenario files. */
+  /** Stops one group on a node, and starts it again. Absent: 0, as in older scenario files. */
   readonly restartGroup?: number;
   /** Changes the state of one replica of a group, once. Absent: 0. */
   readonly corrupt?: number;
@@ -84,29 +84,29 @@ export interface GrowthSettings {
 
 /** Initial members that are started after the others. */
 export interface LateStartSettings {
-  /** How many: the last ones. */
+  /** How many members start late. They are the last initial members. */
   readonly nodes: number;
-  /** Milliseconds until each starts, at most. */
+  /** Milliseconds until each late member starts, at most. */
   readonly delay: number;
-  /** If true, each starts earlier if a group replaces its leader. The former leader has then never met it. */
+  /** If true, a late member starts earlier if a group replaces its leader. The former leader has then never met it. */
   readonly atFailover?: boolean;
 }
 
 /** Groups that are created on running hosts. */
 export interface NewGroupSettings {
-  /** How many are created while there are faults. */
+  /** How many groups are created while there are faults. */
   readonly count: number;
-  /** The initial members of each. Other hosts create it too, and wait to be added. */
+  /** The number of initial members of each group. Other hosts create it too, and wait to be added. */
   readonly members: number;
-  /** If defined, one more is created after the faults, while one of its three members is down or restarts in a loop. */
+  /** If set, one more group is created after the faults, while one of its three members is down or keeps restarting. */
   readonly absent?: 'down' | 'restarting';
 }
 
 /** Second processes of running nodes, at another address and one at a time. */
 export interface DuplicateSettings {
-  /** Milliseconds between two of them, on average. */
+  /** Milliseconds between two duplicates, on average. */
   readonly every: number;
-  /** The share that runs on a copy of the node's disk. The others have an empty disk. */
+  /** The share of duplicates that runs on a copy of the node's disk. The others have an empty disk. */
   readonly copies: number;
 }
 
@@ -160,7 +160,7 @@ export interface Scenario {
   readonly duration: number;
   /** Mean milliseconds between two faults, or Infinity for none. */
   readonly faultEvery: number;
-  /** Milliseconds at the beginning without such faults. Absent: 0. */
+  /** Milliseconds at the beginning without the faults of `faultEvery`. Absent: 0. */
   readonly faultsFrom?: number;
   readonly faults: FaultWeights;
   /** The probability of a fault at a node when it campaigns or wins an election. */
@@ -237,8 +237,8 @@ function consensusOf(random: SimRandom): ConsensusOptions {
     ]),
     snapshotPatience: electionTimeoutMin * 10,
     commitNoticeDelay: random.pick([0, 1, 10, 40]),
-    // Commits are far apart here, so only a long delay makes a leader busy. Not drawn, so that known seeds keep their
-    // faults.
+    // Commits are far apart here, so only a long delay makes a leader busy. The delay is not drawn, so that known seeds
+    // keep their faults.
     appendDelay: electionTimeoutMin % 3 === 0 ? 5 : 500,
     rest: true,
   };
@@ -416,7 +416,7 @@ export function drawBasicScenario(random: SimRandom, fixedNodes?: number): Scena
   const withLeases: Scenario = random.chance(0.4)
     ? { ...scenario, settings: { leases: true, maxClockDrift } }
     : scenario;
-  // Drawn last, so that seeds without upgrades keep their runs.
+  // Upgrades are drawn last, so that seeds without upgrades keep their runs.
   const upgrades = random.chance(0.2) ? { every: electionTimeoutMin * random.pick([0.5, 2, 5]) } : undefined;
   // Leases may be enabled during the run.
   const upgraded = upgrades && { settings: { leases: false, maxClockDrift }, ...withLeases, upgrades };

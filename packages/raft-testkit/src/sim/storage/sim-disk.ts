@@ -82,7 +82,7 @@ export class SimDisk {
   #copiedNotes: Uint8Array | undefined;
   /** While true, writes that need space are refused. */
   full = false;
-  /** @internal Undefined: the disk has no reserve. Set it before a process starts. */
+  /** @internal The disk's free space. Undefined: the disk has no reserve. Set it before a process starts. */
   space: SimSpace | undefined;
   #hanging = false;
   #stuck: (() => void)[] = [];
@@ -114,7 +114,7 @@ export class SimDisk {
     return this.#groups.get(id);
   }
 
-  /** @internal A replica of a group, also a removed one: what that has acknowledged may still be counted. */
+  /** @internal A replica of a group, also a removed one, because what it has acknowledged may still be counted. */
   replica(id: GroupId, replica: number): GroupImage | undefined {
     const name = storedGroupName(id, replica);
     return this.#groups.get(name) ?? this.#removedImages.get(name);
@@ -189,7 +189,7 @@ export class SimDisk {
     this.#store = drawStoreId(() => this.#random.unit());
   }
 
-  /** How often it was opened. */
+  /** How often the disk was opened. */
   get opened(): number {
     return this.#opened;
   }
@@ -199,7 +199,7 @@ export class SimDisk {
     return this.#copies.length === this.#groups.size && this.#copies.every(({ state }) => state !== undefined);
   }
 
-  /** Restores the disk from that copy. It must not be open. */
+  /** Restores the disk from the copy made before the last start. The disk must not be open. */
   putBack(): void {
     for (const copy of this.#copies) this.#groups.set(copy.group, copy.copy(this.#groups.get(copy.group)));
     this.notes = this.#copiedNotes;

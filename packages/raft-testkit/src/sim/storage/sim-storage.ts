@@ -21,7 +21,7 @@ import type { SimDisk } from './sim-disk.js';
 /** One process's handle on a simulated disk. No call settles after the process has died. */
 export class SimStorage implements RaftStorage {
   readonly capabilities: StorageCapabilities = { durable: true, remembers: true };
-  /** @internal Only for a disk with a reserve. */
+  /** @internal Rejects if the disk lacks the space. Defined only for a disk with a reserve. */
   readonly checkSpace?: (bytes: number) => Promise<void>;
   readonly #kernel: Kernel;
   readonly #disk: SimDisk;

@@ -33,8 +33,8 @@ export const REQUESTS: readonly Mutant[] = [
     'the-memory-of-an-unsent-frame-is-used-again',
     'J1',
     'connection/connection',
-    'this.#memory.release(this.#isDrained)',
-    'this.#memory.release(true)',
+    ' && this.#isDrained) this.#memory.release();',
+    ') this.#memory.release();',
   ),
   kit(
     'the-memory-of-frames-is-used-again-with-every-channel',

@@ -57,7 +57,7 @@ export class Authenticator {
   readonly #certified = new WeakMap<PeerCertificate, CertifiedUser>();
   readonly passwords = new Passwords();
   readonly etcdHashes: EtcdHashes;
-  /** Shared by all callers without credentials, since creating it takes as long as a short call. */
+  /** The store that all callers without credentials share, since creating one takes as long as a short call. */
   readonly #anonymous: LocalStore;
 
   constructor(deps: AuthenticatorDeps) {

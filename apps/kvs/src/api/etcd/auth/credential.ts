@@ -8,7 +8,7 @@ export type Credential = string | CertifiedUser;
 
 /** The user whose name is the common name in a certificate. */
 export class CertifiedUser {
-  /** Empty if the certificate has no common name. */
+  /** The user's name; empty if the certificate has no common name. */
   readonly name: string;
   /** When the certificate expires (milliseconds since 1970). A connection may outlive it. */
   readonly expiresAt: number;

@@ -1,7 +1,7 @@
 // A password that a release before 0.5.0 has set has no hash that etcd can check. Only a login reveals the password.
 //
 // 1. A successful login adds that hash, once the cluster version allows it. A change of the password wins over it.
-// 2. That never fails a login, and delays it only briefly. An export waits for the hashes that this node is adding.
+// 2. Adding a hash never fails a login, and delays it only briefly. An export waits for this node's pending additions.
 // 3. An export names the users that still lack the hash. They are locked out in etcd, and unchanged in kvs.
 import { systemClock } from '@lolraft/raft-core';
 import { errorMessage, waitAtMost } from '@lolraft/raft-core/internal';
@@ -10,7 +10,7 @@ import { ETCD_HASH_SINCE, type UserChange } from '../../../machine/users/user-ch
 import type { Users } from '../../../machine/users/users.js';
 import { listed, quoted } from '../backup/import/messages.js';
 
-/** etcdctl gives a login two seconds. */
+/** The longest that a login waits for its hash to be added. etcdctl gives a login two seconds. */
 const LOGIN_DELAY_MS = 1_000;
 
 export interface EtcdHashesDeps {
@@ -23,14 +23,14 @@ export interface EtcdHashesDeps {
 
 export class EtcdHashes {
   readonly #deps: EtcdHashesDeps;
-  /** By user name, so that a burst of logins hashes and writes once. */
+  /** The additions in progress, by user name, so that a burst of logins hashes and writes once. */
   readonly #adding = new Map<string, Promise<void>>();
 
   constructor(deps: EtcdHashesDeps) {
     this.#deps = deps;
   }
 
-  /** Never rejects. @param hash The stored hash, which the password has matched. */
+  /** Adds a missing hash for etcd. Never rejects. @param hash The stored hash, which the password has matched. */
   async addAtLogin(user: string, hash: string, password: string): Promise<void> {
     if (!lacksEtcdHash(hash) || this.#deps.clusterVersion() < ETCD_HASH_SINCE) return;
     const adding = this.#adding.get(user) ?? this.#add(user, hash, password).finally(() => this.#adding.delete(user));
@@ -52,7 +52,7 @@ export class EtcdHashes {
     await Promise.all(this.#adding.values());
   }
 
-  /** @param users Those of an export. */
+  /** Warns of the users in an export whose passwords etcd cannot check (rule 3). */
   warnOfMissing({ users }: Users): void {
     const names = users.toArray().flatMap(([name, { password }]) => (lacksEtcdHash(password) ? [name] : []));
     if (names.length === 0) return;

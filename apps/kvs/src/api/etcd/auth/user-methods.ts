@@ -162,7 +162,7 @@ export function permissionMessage({ access, key, rangeEnd }: Permission): proto.
   return { permType: TYPE_OF[access], key: keyBytes(key), range_end: keyBytes(rangeEnd) };
 }
 
-/** A permission for no key at all is a mistake of the caller. */
+/** Whether a permission covers any key. One that covers none is a mistake of the caller. */
 function coversKeys({ key, rangeEnd }: Permission): boolean {
   return key !== '' && (rangeEnd === '' || rangeEnd === '\0' || key < rangeEnd);
 }

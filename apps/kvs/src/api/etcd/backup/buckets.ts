@@ -66,7 +66,7 @@ function userEntries({ users }: Users): readonly BoltEntry[] {
   );
 }
 
-/** Sorts by the UTF-8 bytes of the names, which can differ from string order. */
+/** The entries of a tree, sorted by the UTF-8 bytes of their names, which can differ from string order. */
 function entriesByName<T>(tree: Tree<string, T>, encode: (name: Buffer, value: T) => Uint8Array): readonly BoltEntry[] {
   return tree
     .toArray()

@@ -90,7 +90,7 @@ export class ChangeList {
   }
 }
 
-/** One object is reused for all changes, since there can be millions. */
+/** A change as an entry of the bucket `key`. One object is reused for all changes, since there can be millions. */
 class ChangeEntry implements BoltEntry {
   readonly #locations: VersionLocations;
   readonly #name = new RevisionName();

@@ -14,14 +14,14 @@ import type { Lessor } from '../../../service/local-store.js';
 import { EtcdError } from '../errors.js';
 import { LEASE_RELAY_SERVICE } from './relay-service.js';
 
-/** Short enough for the minimum TTL of 2 s, which clients renew after a third of it. */
+/** The wait before a relay. It is short enough for the minimum TTL of 2 s, which clients renew after a third of it. */
 const RELAY_DELAY_MS = 250;
-/** Another voter may itself wait for a leader that has gone. */
+/** The timeout of a relayed renewal, since another voter may itself wait for a leader that has gone. */
 const RELAY_TIMEOUT_MS = 2_000;
 
 /**
- * Rules 1 and 2.
- * @param direct It may stop retrying once `isDone` returns true.
+ * Runs a renewal directly, and also through the other voters if it is slow (rules 1 and 2).
+ * @param direct The direct attempt. It may stop retrying once `isDone` returns true.
  */
 export async function withRelay<T>(
   direct: (isDone: () => boolean) => Promise<T>,
@@ -43,7 +43,7 @@ export async function withRelay<T>(
   try {
     return await Promise.race([attempt, relay()]);
   } finally {
-    // Without a reason, each call would create an error.
+    // Without a reason, `abort` would create an error for each call.
     done.abort(null);
   }
 }
@@ -53,7 +53,7 @@ export class LeaseRelay {
   readonly #group: RaftGroup;
   readonly #forwarder: Forwarder;
 
-  /** @param security That of the node, not that of etcd's port. */
+  /** @param security The node's TLS settings, not those of etcd's port. */
   constructor(group: RaftGroup, security: Pick<AppSecurity, 'tls' | 'onTls'>) {
     const transport = new AnyClientTransport(security.tls);
     security.onTls((tls) => transport.reload(tls));

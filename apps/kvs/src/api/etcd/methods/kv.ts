@@ -21,7 +21,7 @@ import { proto } from '../wire.js';
 export const NO_OPTIONS: ChangeOptions = { guard: undefined, session: undefined, sequence: undefined };
 /** The maximum number of attempts of a long read, if the history that it needs is compacted meanwhile. */
 const MAX_TRIES = 5;
-/** The first page of a sorted or filtered range. It is short, since it is of no use if the range has more keys. */
+/** The key limit of the first page of a sorted or filtered range. It is low, as a longer range discards that page. */
 const PROBE_KEYS = 256;
 
 export interface ReadDeps {
@@ -30,7 +30,7 @@ export interface ReadDeps {
 }
 
 /**
- * The first read waits for the read barrier and checks the caller's rights. Most responses need nothing else.
+ * Reads a range. The first read waits for the read barrier and checks the caller's rights. Most ranges need no other.
  * @throws {EtcdError | KvsError | RaftError} as all functions here.
  */
 export async function range(
@@ -147,7 +147,7 @@ async function completed(
   return { ...response.body, [VIEW]: view };
 }
 
-/** Frees the memory at once, whether or not the request sets `physical`. */
+/** Compacts the history. It frees the memory at once, whether or not the request sets `physical`. */
 export async function compact(
   store: LocalStore,
   { revision = 0 }: proto.CompactionRequest.$Properties,

@@ -48,7 +48,7 @@ export interface EtcdDeps {
   readonly isFull: () => boolean;
   /** The store, for a caller. */
   readonly store: (credential?: Credential) => LocalStore;
-  /** The same, but it renews leases through the other voters. */
+  /** Like `store`, but it renews leases through the other voters. */
   readonly relayedStore: (credential?: Credential) => LocalStore;
   readonly views: Views;
   readonly urls: ClientUrls;

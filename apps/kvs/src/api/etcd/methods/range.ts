@@ -57,7 +57,7 @@ export class EtcdRange {
     return this.#order === SortOrder.DESCEND;
   }
 
-  /** Every key passes a negative minimum, and no key passes a negative maximum. */
+  /** Whether a revision filter is set. Every key passes a negative minimum, and no key passes a negative maximum. */
   get isFiltered(): boolean {
     const { min_mod_revision, max_mod_revision, min_create_revision, max_create_revision } = this.#wanted;
     return min_mod_revision > 0 || min_create_revision > 0 || max_mod_revision !== 0 || max_create_revision !== 0;

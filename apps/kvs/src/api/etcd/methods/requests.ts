@@ -21,7 +21,7 @@ export const STATS = { type: 'stats' } as const;
 
 const { CompareResult, CompareTarget: Target } = proto.Compare;
 
-/** No key reaches this version, and no store this revision. */
+/** A number that no version of a key and no revision of a store reaches. */
 const UNREACHABLE = Number.MAX_SAFE_INTEGER;
 
 const RELATIONS: Readonly<Record<proto.Compare.CompareResult, Relation>> = {
@@ -63,7 +63,7 @@ export function txnOf(request: proto.TxnRequest.$Properties): TxnRequest {
   return txn;
 }
 
-/** Clients compare the text for etcd's own limit. The other limits are those of kvs, so the text names them. */
+/** The error for too large a transaction. It names only a limit of kvs: clients compare the text for etcd's limit. */
 function excessRefusal({ compare, success, failure }: TxnRequest, excess: string): EtcdError {
   const plain = etcdError('tooManyOperations');
   if (Math.max(compare.length, success.length, failure.length) > MAX_TXN_OPERATIONS) return plain;
@@ -91,7 +91,7 @@ function compareOf(request: proto.Compare.$Properties): Compare {
   return { ...compare, relation: '<', target: { field: 'version', number: holds ? UNREACHABLE : 0 } };
 }
 
-/** Only the field that the target names is used. */
+/** The target of a comparison. Of the request's fields, only the one that `target` names is used. */
 function targetOf(
   { target, version, create_revision, mod_revision, value, lease }: proto.Compare.$Properties,
   relation: Relation,

@@ -10,7 +10,7 @@ import { asEtcdError } from '../failures.js';
 import { EventEncoding, EventsResponse } from './watch-events.js';
 import { type Int64, proto } from '../wire.js';
 
-/** etcd sends the message of such a refusal without a gRPC status. */
+/** The refusal of an invalid watch. etcd sends its message without a gRPC status. */
 class InvalidWatch extends Error {}
 
 const { FilterType } = proto.WatchCreateRequest;
@@ -43,7 +43,7 @@ export interface WatchDeps {
   readonly permit?: (bounds: Bounds) => void;
   /** Returns another object whenever the rights that `permit` checks have changed. */
   readonly rights?: () => object;
-  /** A promise while this node may lack a compaction that another one has acknowledged. */
+  /** Returns a promise to wait for while this node may lack a compaction that another node has acknowledged. */
   readonly barrier?: () => Promise<void> | undefined;
   /**
    * Reserves memory for watches; negative bytes release it.
@@ -72,7 +72,7 @@ export class EtcdWatches {
   #nextId = 0;
   #reserved = 0;
   #hasCapacity = true;
-  /** A progress request waits for its response. One response answers all that have come by then. */
+  /** Whether a progress request waits for its response. One response covers all requests that have come by then. */
   #owesProgress = false;
   #progress: NodeJS.Timeout | undefined;
   #hasEnded = false;
@@ -187,7 +187,7 @@ export class EtcdWatches {
     return true;
   }
 
-  /** If the rights have changed, this schedules a check of all watches: a sink must not call the hub directly. */
+  /** Whether the rights are unchanged. If not, it schedules a check, since a sink must not call the hub directly. */
   #areRightsChecked(): boolean {
     if (this.#deps.rights?.() === this.#rights) return true;
     if (!this.#isCheckDue)
@@ -217,7 +217,7 @@ export class EtcdWatches {
       }
   }
 
-  /** Sends all fragments despite backpressure: a client cannot use half a revision. */
+  /** Sends all fragments of a revision despite backpressure: a client cannot use half a revision. */
   #sendEvents({ id, encoding, isFragmented, catchUpTo }: EtcdWatch, { revision, changes }: WatchedRevision): void {
     const fragments = encoding.fragments(changes);
     const [first] = fragments;
@@ -319,7 +319,7 @@ export class EtcdWatches {
     this.#sink.fail(error);
   }
 
-  /** The reader has gone. */
+  /** Ends all watches, and releases their memory. Called when the reader has gone or the stream fails. */
   end(): void {
     this.#hasEnded = true;
     clearTimeout(this.#progress);
@@ -349,7 +349,7 @@ class EtcdWatch implements WatchSink {
   readonly bounds: Bounds;
   readonly encoding: EventEncoding;
   readonly isFragmented: boolean;
-  /** 0: it began with the next change. */
+  /** The requested start revision; 0 if the watch began with the next change. */
   readonly startRevision: number;
   /** The store's revision when the watch began or was resumed. Revisions up to it may share a response. */
   catchUpTo = 0;

@@ -16,14 +16,14 @@ type Bytes = AsyncIterable<Uint8Array>;
 
 export type GroupsSection =
   | { readonly type: 'saved'; readonly group: GroupId; readonly bytes: Bytes }
-  /** `ended`: only its name stays used. `missing`: it has existed, and has no backup. */
+  /** `ended`: only the group's name stays used. `missing`: the group has existed, and has no backup. */
   | { readonly type: 'ended' | 'missing'; readonly group: GroupId };
 
 /** The groups of a backup other than `main`. */
 export interface GroupsContents extends Readonly<Record<GroupsSection['type'], readonly GroupId[]>> {
   /** False if the cluster may have had groups that are not listed. */
   readonly listsAll: boolean;
-  /** Why, if its archive should have listed them. */
+  /** Why `listsAll` is false, if the cluster's archive should have listed all groups. */
   readonly doubt?: string | undefined;
 }
 
@@ -85,10 +85,10 @@ export async function readGroupsBackup(
 }
 
 export interface VerifiedBackup<T> {
-  /** That of `main`, if there are several groups. */
+  /** The backup's header: that of `main`, if there are several groups. */
   readonly header: ResourceHeader;
   readonly result: T;
-  /** Undefined for the backup of one group. */
+  /** The groups other than `main`. Undefined for the backup of one group. */
   readonly groups?: GroupsContents | undefined;
 }
 

@@ -49,7 +49,7 @@ export function encodeMagic(version = SNAPSHOT_VERSION): Uint8Array {
   return Uint8Array.of(...MAGIC.subarray(0, -1), version);
 }
 
-/** @param checksum of the payload. */
+/** @param checksum The CRC-32C of the payload. */
 export function encodeBlock(kind: BlockKind, payload: Uint8Array, checksum = crc32c(payload)): Uint8Array {
   const bytes = new Uint8Array(BLOCK_HEADER_BYTES + payload.length);
   const view = new DataView(bytes.buffer);

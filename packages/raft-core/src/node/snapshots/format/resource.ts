@@ -1,5 +1,5 @@
 import { parseConfiguration, plainConfiguration, type Configuration } from '../../../model/configuration.js';
-import { copyBytes } from '../../../model/copy-bytes.js';
+import { checkedBytes, copyBytes } from '../../../model/copy-bytes.js';
 import { crc32c } from '../../../model/crc32c.js';
 import { CorruptionError, UnknownEntryError } from '../../../model/errors.js';
 import { clusterId, groupId, type ClusterId, type GroupId } from '../../../model/ids.js';
@@ -33,19 +33,19 @@ export interface ResourceHeader {
   readonly time: number;
   readonly configurationIndex: number;
   readonly configuration: Configuration;
-  /** For the comparison of replicas. Older builds write none, and ignore it. */
+  /** The digest of results, for the comparison of replicas. Older builds write none, and ignore it. */
   readonly results?: StoredResults | undefined;
   /** @internal See `StoredDigests`. It counts only with `results`. */
   readonly checks?: readonly number[] | undefined;
-  /** @internal For feeds, from cluster version 11 on. */
+  /** @internal The outcomes of commands, for feeds, from cluster version 11 on. */
   readonly outcomes?: StoredOutcomes | undefined;
-  /** @internal Only in a checkpoint. */
+  /** @internal The fields that only a checkpoint has. */
   readonly checkpoint?: CheckpointHeader | undefined;
   /** @internal The keys at which shards began, if the state was joined from them. Older builds ignore it. */
   readonly splitKeys?: readonly string[] | undefined;
   /** @internal Only in a backup: its cluster had no other group. Older builds write none, and ignore it. */
   readonly isOnlyGroup?: true | undefined;
-  /** @internal Only in a backup of all shards, whose removals are then those of the map. Older builds ignore it. */
+  /** @internal The policy in a backup of all shards, whose removals are then the map's. Older builds ignore it. */
   readonly shardPolicy?: object | undefined;
 }
 
@@ -64,7 +64,8 @@ export interface OpenResource {
   /** The bytes from `encodeSessions`, possibly split differently. */
   readonly sessions: readonly Uint8Array[];
   /**
-   * Can be iterated once, and throws if the resource is incomplete. Ending the iteration early closes the resource.
+   * The app's state. It can be iterated once, and throws if the resource is incomplete. Ending the iteration early
+   * closes the resource.
    */
   readonly state: AsyncIterable<Uint8Array>;
   /** Closes the resource if `state` is not iterated. Does nothing after an iteration. */
@@ -171,6 +172,7 @@ export async function* encodeBlocks(
   buffer: BlockBuffer,
 ): AsyncGenerator<SummedBytes, void, undefined> {
   for await (const piece of pieces) {
+    checkedBytes(piece, "each item of the list that a snapshot's read() returns");
     for (let at = 0; at < piece.length; ) {
       if (buffer.isEmpty && piece.length - at >= LARGE_BYTES) {
         const payload = piece.subarray(at, at + MAX_BLOCK_BYTES);

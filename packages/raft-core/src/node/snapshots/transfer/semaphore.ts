@@ -1,12 +1,23 @@
 import { onAbort } from '../../../internal/abort.js';
 import { AbortedError } from '../../../model/errors.js';
 
+/** The waiters that share a signal, each with the function that rejects it. */
+interface SignalWaiters {
+  readonly rejects: Map<() => void, (error: AbortedError) => void>;
+  readonly stopListening: () => void;
+}
+
 /** A resizable FIFO semaphore. */
 export class Semaphore {
   #count: number;
-  /** May be negative after `resize` has lowered the count. */
+  /** The number of free slots. It may be negative after `resize` has lowered the count. */
   #free: number;
-  readonly #waiters: (() => void)[] = [];
+  #waiters: (() => void)[] = [];
+  /**
+   * A signal gets one listener for all its waiters. Adding or removing a listener scans the others, so one for each
+   * waiter would slow down all work that uses the signal.
+   */
+  readonly #bySignal = new Map<AbortSignal, SignalWaiters>();
 
   constructor(count: number) {
     this.#count = count;
@@ -38,21 +49,31 @@ export class Semaphore {
   }
 
   #wait(signal: AbortSignal): Promise<void> {
+    if (signal.aborted) return Promise.reject(new AbortedError('not_applied', signal.reason));
+    const { rejects, stopListening } = this.#bySignal.get(signal) ?? this.#listen(signal);
     return new Promise((resolve, reject) => {
       const waiter = (): void => {
-        stopListening();
+        rejects.delete(waiter);
+        if (rejects.size === 0) {
+          this.#bySignal.delete(signal);
+          stopListening();
+        }
         resolve();
       };
-      if (signal.aborted) {
-        reject(new AbortedError('not_applied', signal.reason));
-        return;
-      }
-      const stopListening = onAbort(signal, () => {
-        const at = this.#waiters.indexOf(waiter);
-        if (at >= 0) this.#waiters.splice(at, 1);
-        reject(new AbortedError('not_applied', signal.reason));
-      });
+      rejects.set(waiter, reject);
       this.#waiters.push(waiter);
     });
+  }
+
+  #listen(signal: AbortSignal): SignalWaiters {
+    const rejects: SignalWaiters['rejects'] = new Map();
+    const stopListening = onAbort(signal, () => {
+      this.#bySignal.delete(signal);
+      this.#waiters = this.#waiters.filter((waiter) => !rejects.has(waiter));
+      for (const reject of rejects.values()) reject(new AbortedError('not_applied', signal.reason));
+    });
+    const waiters = { rejects, stopListening };
+    this.#bySignal.set(signal, waiters);
+    return waiters;
   }
 }

@@ -4,15 +4,15 @@ import { damaged } from './damage.js';
 import { HEAD_BYTES, hasMagic, META_PAGE_BYTES, readMeta, readNumber, type StoredMeta } from './format.js';
 import { childrenOf, entriesOf, isBranch, type LeafEntry, overflowOf } from './read-page.js';
 
-/** From 512 bytes to 16 MiB. A database has the page size of the machine that created it. */
+/** The valid page sizes, 512 bytes to 16 MiB. A database has the page size of the machine that created it. */
 const PAGE_SIZES = Array.from({ length: 16 }, (_, i) => 512 << i);
 /** `etcdctl snapshot save` appends a SHA-256. The database itself is a multiple of the smallest page. */
 const TRAILER_BYTES = 32;
 const SIZE_UNIT = 512;
 const HASH_STEP_BYTES = 256 * 1024;
-/** A page with its overflow pages. bbolt puts up to four entries into one, whatever their size. */
+/** The size limit of a page with its overflow pages. bbolt puts up to four entries into one, whatever their size. */
 const MAX_NODE_BYTES = 256 * 1024 * 1024;
-/** Far more levels than a tree of any real file has. */
+/** The depth limit of a tree: far more levels than any real file has. */
 const MAX_DEPTH = 64;
 /** The children of a branch are read at once up to this size, since each read waits for another thread. */
 const READ_AHEAD_BYTES = 128 * 1024;

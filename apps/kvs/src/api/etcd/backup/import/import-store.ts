@@ -9,7 +9,7 @@ import { readKvsBucket } from './kvs-bucket.js';
 import { cannotImport } from './messages.js';
 import { leadingCount, StoredMessage } from './stored-message.js';
 
-/** Keeps as many revisions as a new store. The byte limit cannot depend on the quota, which may vary by member. */
+/** An import keeps as many revisions as a new store. Its byte limit ignores the quota, which may vary by member. */
 const RETENTION: Retention = { revisions: MAX_RETENTION_REVISIONS, bytes: DEFAULT_RETENTION.bytes };
 const ALARM_TYPE_FIELD = 2;
 const NOSPACE = 1n;

@@ -16,7 +16,7 @@ const UserField = { Password: 2, Roles: 3, Options: 4 } as const;
 const NO_PASSWORD_FIELD = 1;
 const PERMISSIONS_FIELD = 2;
 const PermissionField = { Type: 1, Key: 2, RangeEnd: 3 } as const;
-/** By the number that etcd stores. */
+/** The kinds of access, indexed by the number that etcd stores. */
 const ACCESS = ['read', 'write', 'readwrite'] as const satisfies readonly Permission['access'][];
 const NO_SEED = Buffer.alloc(0);
 

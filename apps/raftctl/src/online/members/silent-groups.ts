@@ -1,0 +1,37 @@
+import { GroupCensus } from '@lolraft/node/internal';
+import type { RaftClient } from '@lolraft/raft-client';
+import { groupsText } from '@lolraft/raft-client/internal';
+import { RaftError, UnavailableError } from '@lolraft/raft-core';
+
+/**
+ * Refuses to retire a node that does not respond, if a group may exist only there. The other nodes know the names of
+ * all groups, but not the members of those that they do not run.
+ * @param running the groups that the responding nodes run.
+ * @throws {RaftError}
+ */
+export async function refuseSilentGroups(
+  client: RaftClient,
+  leaving: readonly string[],
+  running: ReadonlyMap<string, unknown>,
+): Promise<void> {
+  if (leaving.length === 0) return;
+  const census = await GroupCensus.open(client);
+  const names = await census.names();
+  const silent = leaving.filter((id) => census.silent.includes(id) && !census.withoutGroups.includes(id));
+  if (silent.length === 0) return;
+  const doubtful: string[] = [];
+  for (const name of names.filter((each) => !running.has(each)))
+    try {
+      await census.fateOf(name);
+    } catch (error) {
+      if (!(error instanceof UnavailableError)) throw error;
+      doubtful.push(name);
+    }
+  if (doubtful.length > 0)
+    throw new RaftError(
+      'QUORUM_AT_RISK',
+      `${silent.join(', ')} does not respond, and may have the only copy of ${groupsText(doubtful)}, so nothing was ` +
+        'changed: start that node, and repeat the command. To give up such groups, pass --drop-groups to ' +
+        '"raftctl remove" or "raftctl replace"',
+    );
+}
