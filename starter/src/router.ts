@@ -19,7 +19,7 @@ const { router, procedure } = initTRPC.context<{ user: string; checkLogin: () =>
 });
 const click = procedure.input(z.object({ key: z.string().max(64) }));
 const seatClick = click.input(z.object({ seat: z.string().max(8) }));
-/** Each user has their own keys. Otherwise one could get the result of another. */
+/** Gives each user their own idempotency keys. Otherwise one user could get the result of another. */
 const once = (user: string, key: string) => ({ idempotencyKey: `${user}/${key}` });
 
 export const api = router({

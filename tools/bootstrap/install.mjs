@@ -35,7 +35,7 @@ export function installed() {
 
 export function installIfNeeded() {
   if (installed()) return;
-  // No command needs an install script, so one that fails must not stop it.
+  // No command needs an install script, so a script that fails must not stop the installation.
   for (const args of [['ci'], ['ci', '--ignore-scripts']]) {
     console.error(`installing dependencies: npm ${args.join(' ')}`);
     if (spawnSync(...npmCommand(args), { cwd: root, stdio: 'inherit' }).status === 0) return;

@@ -56,7 +56,7 @@ class App {
     this.host = host;
   }
 
-  /** Ignores its signal, so the node has to end the stream. */
+  /** A method that ignores its signal, so that the node has to end the stream. */
   async *#idle({ signal }: MethodContext): AsyncGenerator<Uint8Array> {
     this.signals.push(signal);
     yield payload(this.host!.node);

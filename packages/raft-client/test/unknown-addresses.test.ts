@@ -8,7 +8,7 @@ import { FakeCluster } from './support/fake-cluster.js';
 import { start } from './support/fixture.js';
 
 describe('members whose address no node gives', () => {
-  /** No leader has reached the nodes that run. */
+  /** Diagnoses a cluster whose running nodes know only their own address, as if no leader had reached them. */
   async function diagnosisAt(endpoints: string[], running = endpoints): Promise<Diagnosis> {
     const { client } = start({}, new FakeCluster('a', 'b', 'c'));
     const hiding: StatusClient = {

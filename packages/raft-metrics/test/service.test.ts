@@ -280,7 +280,7 @@ describe('the service of metrics', () => {
       // The sample is immediate and current.
       expect(await take()).to.include({ elapsed: 10_050 });
       expect(own.reads).to.equal(2);
-      // No burst to catch up with: the next one is an interval later.
+      // The stream sends no burst to catch up: the next sample comes an interval later.
       const next = take();
       await clock.advance(99);
       expect(own.reads).to.equal(2);

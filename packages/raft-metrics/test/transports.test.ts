@@ -130,7 +130,7 @@ describe('metrics over any transport', function () {
       expect(valueOf(sample, 'lol_raft_proposals_total')).to.deep.equal([{ labels: { group: 'main' }, value: 3 }]);
       const [counts = []] = valueOf(sample, 'lol_raft_write_duration_seconds') as number[][];
       expect(counts.reduce((a, b) => a + b, 0)).to.equal(3);
-      // All built-in metrics of a node.
+      // A read without prefixes returns all built-in metrics of the node.
       const all = await readMetrics(client, { node: address });
       expect(all.families.length).to.be.above(25);
       expect(all.catalogue.length).to.be.above(all.families.length);

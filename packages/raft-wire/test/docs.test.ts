@@ -56,7 +56,7 @@ describe('docs/reference/protocol.md', () => {
 
   it('names every request, with the role that it needs', () => {
     const request = (type: string, more: object = {}) => ({ type, settings: new Map(), ...more }) as never;
-    // The compiler checks that none is missing.
+    // The compiler checks that no request type is missing.
     const roles: Record<AnyRequest['type'], AccessRole | 'method' | 'admin; read to list'> = {
       write: roleOf(request('write')),
       session: roleOf(request('session')),

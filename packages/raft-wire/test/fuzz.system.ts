@@ -19,7 +19,7 @@ import { clientMessages, envelopes, hello, helloReply, serverMessages, wireError
 import { varint } from './support/hand-made.js';
 import { byteArrays } from './support/plain.js';
 
-/** For each of three kinds of input. The soak's factor of 1,000 gives each decoder over a million. */
+/** The number of inputs of each of three kinds. The soak's factor of 1,000 gives each decoder over a million. */
 const INPUTS = Math.max(1_500, 350 * Number(process.env['LOL_KVS_RUNS'] ?? 1));
 
 interface Codec {

@@ -49,7 +49,7 @@ describe('durable file operations', () => {
     const failed = Object.assign(new Error('i/o error'), { code: 'EIO' });
     for (const method of ['sync', 'datasync'] as const) {
       await syncHandle(failing(missing), method);
-      // No file has this descriptor, which shows the system call.
+      // No file has this descriptor, so the error shows which system call was made.
       const error = await syncHandle(failing(missing, 2 ** 30), method).catch((each: unknown) => each);
       expect(error).to.include({ code: 'EBADF', syscall: `f${method}` });
       expect(await syncHandle(failing(failed), method).catch((each: unknown) => each)).to.equal(failed);

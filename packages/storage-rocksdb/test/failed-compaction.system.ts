@@ -10,7 +10,7 @@ describe('a store whose compactions keep failing', () => {
     // Windows lets no other handle write the files of an open database.
     if (process.platform === 'win32') this.skip();
     await withDamagedTable(async (storage, table) => {
-      // Enough tables for a compaction. With both groups, their keys span the damaged ones.
+      // Write enough tables for a compaction. They have keys of both groups, so their ranges span the damaged keys.
       for (let index = 21; index <= 100; index++)
         await storage.write([
           { group: A, entries: [entries(index - 20, 1)] },

@@ -48,7 +48,7 @@ describe('reading the log in order', () => {
     const buffers = mock.method(Buffer, 'allocUnsafeSlow').mock;
     const reads = Array.from({ length: 10 * MAX_READS }, () => storage.read(A, 1, 1, Infinity));
     await Promise.race(reads);
-    // The first read has passed its slot on.
+    // The first read has released its slot, so one more read may have begun.
     expect(buffers.callCount()).to.be.within(MAX_READS, MAX_READS + 1);
     for (const batch of await Promise.all(reads)) expect(batch.count).to.equal(1);
   });

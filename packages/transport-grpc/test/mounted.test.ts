@@ -51,10 +51,10 @@ const methods: ServiceDescription['methods'] = {
   Watch: { kind: 'stream', role: 'read' },
 };
 const duplex: NonNullable<ServiceDescription['duplex']> = { Talk: { role: 'write' } };
-/** `{ name: 'x' }` and `{ token: 7 }`. */
+/** The encoded request `{ name: 'x' }` and the encoded response `{ token: 7 }`. */
 const REQUEST = Uint8Array.of(10, 1, 0x78);
 const RESPONSE = Uint8Array.of(8, 7);
-/** Field 9, with 64 KiB. */
+/** The tag and length of field 9 with 64 KiB. */
 const LONG = Uint8Array.of(74, 0x80, 0x80, 4);
 
 type AnyClient = Client & Record<string, (...args: any[]) => any>;
@@ -206,7 +206,7 @@ describe("an app's own service over gRPC", () => {
       node.onDuplexWith = async function* (_request, messages) {
         await pause;
         for await (const bytes of messages) received += bytes.length;
-        // A field that the stub does not know, and keeps waiting for.
+        // Each item has a large field that the stub does not know, but must receive in full.
         for (; made < 1000; made++) yield { type: 'invokeItem', bytes: Buffer.concat([LONG, Buffer.alloc(size)]) };
       };
       node.onCallWith = async () => ({ type: 'invoke', value: RESPONSE });

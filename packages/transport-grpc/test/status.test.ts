@@ -7,7 +7,7 @@ import { ERROR_TRAILER, failureOf } from '../src/status.js';
 /** The default header limit of clients, minus space for the other headers. */
 const MAX_TRAILER_BYTES = 8_192 - 700;
 
-/** As HTTP/2 counts them: names, values and 32 bytes each. */
+/** The size of a failure's trailers as HTTP/2 counts it: names, values and 32 bytes for each. */
 function sizeOf({ details, metadata }: ReturnType<typeof failureOf>): number {
   const message = Array.from(details).reduce(
     (sum, one) => sum + (/^[ -$&-~]$/.test(one) ? 1 : 3 * Buffer.byteLength(one)),

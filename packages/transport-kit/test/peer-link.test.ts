@@ -86,12 +86,12 @@ function linkOf(local: string) {
   return {
     seen,
     link,
-    /** n2 has dialled us. */
+    /** Simulates a connection that n2 has dialled. */
     accept: (name: string, incarnation: number, store?: StoreId): void => {
       const { store: own, ...others } = identityOf(identity('n2', incarnation));
       link.accept(connection(name), { ...others, store: store ?? own }, undefined, true);
     },
-    /** Time passes, in which the process at the other end of a connection may send a pong, or other bytes. */
+    /** Advances time, in which the process at the other end of a connection may send a pong, or other bytes. */
     wait: (ms: number, name?: string, sent: 'pongs' | 'received' = 'pongs'): void => {
       const channel = channels.get(name ?? '');
       if (channel !== undefined) channel[sent]++;
@@ -99,7 +99,7 @@ function linkOf(local: string) {
       link.tick();
     },
     failDial: (): void => dialled?.onFailed('nobody listens', undefined, undefined),
-    /** We have dialled n2. */
+    /** Simulates a connection that the local node has dialled to n2. */
     dial: (name: string, incarnation: number): void => {
       link.setAddress('ws://127.0.0.1:1');
       dialled?.onAccepted(connection(name), {

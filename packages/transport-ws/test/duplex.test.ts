@@ -167,7 +167,7 @@ describe('duplex calls', () => {
     await until(() => contexts.filter(({ signal }) => signal.aborted).length === 3, 'their methods are notified');
     for (const call of calls) await call.return?.();
     await until(() => contexts.every(({ signal }) => signal.aborted), 'all are notified');
-    // Their memory has been released.
+    // The memory of the ended calls has been released, so new calls succeed.
     const again = Array.from({ length: 5 }, () => open(connection, produce()));
     for (const call of again) await call.next();
     await until(() => taken === calls.length + again.length, 'these have spoken too');

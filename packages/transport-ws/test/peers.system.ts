@@ -138,7 +138,7 @@ describe('peers', () => {
     await until(() => client.received.length === 1, 'the client is accepted');
     toA.freeze();
     toB.freeze();
-    // More than sockets hold, so that the close frame cannot leave.
+    // Send more than the socket buffers hold, so that the close frame cannot leave.
     const payload = new Uint8Array(1024 * 1024);
     const entries = EntryBatch.pack(1, 1, 0, [{ kind: EntryKind.Command, session: 0, sequence: 0, payload }]);
     const { group } = heartbeat(0);
@@ -174,7 +174,7 @@ describe('peers', () => {
     const [a, b] = [await start('a'), await start('b')];
     a.setPeers([b.id, b.address]);
     await until(() => a.up.has(b.id) && b.up.has(a.id), 'both are up');
-    // Three time-outs in which nothing in this process runs.
+    // Block this process for three keep-alive timeouts.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 900);
     expect(a.transport.send(b.id, [heartbeat(1)])).to.equal(true);
     await until(() => b.rounds.length === 1, 'it arrives');
@@ -202,7 +202,7 @@ describe('peers', () => {
     const a = await start('a', { timings });
     const b = await start('b');
     const between = await proxy(b);
-    // Another node responds there, so the next retry has a random delay of up to a minute.
+    // Another node than c responds at this address, so the next retry has a random delay of up to a minute.
     a.setPeers(['c', between.address]);
     await until(() => a.refused.length > 0, 'it was refused');
     const other = await start('d');
@@ -421,7 +421,7 @@ describe('peers', () => {
       expect(received).to.include({ messagesReceived: 2 * round, bytesReceived: sent?.bytesSent, messagesSent: 0 });
       if (round === 3) break;
       const downs = a.downs.length;
-      // They remain peers, so that their counters are kept.
+      // The nodes remain peers at an unreachable address, so that their counters are kept.
       b.setPeers([a.id, 'ws://127.0.0.1:1']);
       a.setPeers([b.id, 'ws://127.0.0.1:1']);
       await until(() => a.downs.length > downs && !b.up.has(a.id), 'it is gone');

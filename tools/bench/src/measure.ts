@@ -14,7 +14,7 @@ import type { Job, WorkerMessage } from './worker/job.js';
 export interface Measurement {
   readonly target: TargetName;
   readonly concurrency: number;
-  /** Milliseconds. */
+  /** The length of the measured window, in milliseconds. */
   readonly elapsed: number;
   /** When the load was measured, by `monotonicTime`. */
   readonly window: TimeWindow;
@@ -32,7 +32,7 @@ export interface Measurement {
 
 const WORKER = fileURLToPath(new URL('worker/main.js', import.meta.url));
 
-/** Includes the time in which the worker writes its profile. */
+/** How long the worker may take to exit before it is killed. This includes the time to write its profile. */
 const WORKER_END_MS = 30_000;
 
 /**

@@ -129,7 +129,7 @@ export interface BenchOptions {
   readonly libraries: readonly LibrarySide[] | undefined;
   /** If set, measures these uses of the lock service, beside etcd's mutex. */
   readonly lock: readonly LockPart[] | undefined;
-  /** The one of those that runs now. No flag sets it. */
+  /** The part of `lock` that runs now. No flag sets it. */
   readonly lockLoad?: LockLoad;
   /** Measure everything once, loads, outages, memory and commands, and show one table. */
   readonly overview: boolean;
@@ -137,11 +137,11 @@ export interface BenchOptions {
   readonly writes: readonly WritesPart[] | undefined;
   /** If set, makes these comparisons in alternating rounds. */
   readonly goals: readonly GoalsPart[] | undefined;
-  /** The older build of those comparisons: a commit, or the folder of a built checkout. */
+  /** The older build for the comparisons of `goals`: a commit, or the folder of a built checkout. */
   readonly against: string;
   /** If set, makes these measurements over links with a delay and a rate. */
   readonly links: readonly LinksPart[] | undefined;
-  /** What runs behind those links: kvs over a transport, or etcd. */
+  /** What runs behind the links of `links`: kvs over a transport, or etcd. */
   readonly sides: readonly LinkSide[];
   /** Megabytes of values in the parts `sqlite-size` and `sqlite-restore`. */
   readonly sqliteMb: number;

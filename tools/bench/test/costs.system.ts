@@ -12,10 +12,10 @@ import { after, before, describe, it } from 'mocha';
 
 const IO = '/proc/self/io';
 const VALUE = new Uint8Array(256).fill(1);
-/** Larger typed arrays get a separate backing store. */
+/** The largest typed array that V8 stores inline. Larger ones get a separate backing store. */
 const INLINE_BYTES = 64;
 
-/** For one call, in three nodes and their client together. */
+/** The costs of one call, in three nodes and their client together. */
 interface Costs {
   /** System calls that write: to sockets, to files, and to wake another thread. */
   writes: number;
@@ -25,7 +25,7 @@ interface Costs {
   arrays: number;
   /** Bytes copied into a new array or by `set`, in multiples of the value size. */
   copies: number;
-  /** The same for the two fixed buffers in which checksums are computed. `copies` leaves those out. */
+  /** Like `copies`, but for the two fixed buffers in which checksums are computed. `copies` leaves those out. */
   summed: number;
 }
 

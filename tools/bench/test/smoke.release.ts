@@ -31,7 +31,7 @@ async function withCluster(start: Promise<Cluster>, use: (cluster: Cluster) => P
   }
 }
 
-/** An exited process may remain as a zombie, but has no memory. */
+/** Whether the process still runs. An exited process may remain as a zombie, but has no memory. */
 function isAlive(pid: number): boolean {
   try {
     return process.kill(pid, 0);

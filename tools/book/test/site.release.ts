@@ -14,7 +14,7 @@ import { useBook } from './support/book.js';
 import { useFolders } from './support/folder.js';
 import { PlaygroundPage, STILL } from './support/playground.js';
 
-/** Headless Chromium has no scroll bar, which takes 15 of a window's 1280 pixels. */
+/** The width of a scroll bar, which takes 15 of a window's 1280 pixels. Headless Chromium has none. */
 const SCROLL_BAR = 15;
 const LAPTOP = { viewport: { width: 1280, height: 720 } };
 const CHAPTERS = [MANUAL, REFERENCE].flatMap(filesOf);

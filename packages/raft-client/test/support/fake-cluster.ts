@@ -42,10 +42,10 @@ export class FakeNode {
   readonly cluster: FakeCluster;
   role: Role = 'follower';
   term = 1;
-  /** The address of the node that it considers the leader. */
+  /** The address of the node that this node considers the leader. */
   leader: string | undefined;
   clusterId = 'c'.repeat(32);
-  /** Whether it accepts connections. With `hang` it accepts them but never completes the handshake. */
+  /** Whether the node accepts connections. With `hang` it accepts them but never completes the handshake. */
   listening: boolean | 'hang' = true;
   #paused = false;
   script: Script | undefined;
@@ -57,19 +57,19 @@ export class FakeNode {
   /** All requests received, except status requests. */
   readonly requests: ServiceRequest[] = [];
   statusRequests = 0;
-  /** The items of its `readSnapshot` stream. */
+  /** The items of the node's `readSnapshot` stream. */
   parts: readonly StreamItem[] = [];
-  /** Whether that stream hangs after its items. */
+  /** Whether the `readSnapshot` stream hangs after its items. */
   stalls = false;
   /** Handles service streams. */
   invokeStream:
     | ((request: InvokeStreamRequest, node: FakeNode, options: CallOptions) => AsyncIterable<InvokeItem>)
     | undefined;
-  /** Handles duplex calls. Without it, the connections do not support them. */
+  /** Handles duplex calls. If unset, the node's connections do not support duplex calls. */
   invokeDuplex: ((messages: AsyncIterable<Uint8Array>, options: CallOptions) => AsyncIterable<InvokeItem>) | undefined;
-  /** Whether it forwards leader-only requests. */
+  /** Whether the node forwards leader-only requests. */
   forwards = false;
-  /** Whether it refuses status watches. */
+  /** Whether the node refuses status watches. */
   refusesWatch = false;
   readonly streams: { readonly request: StreamRequest; readonly options: CallOptions }[] = [];
   dials = 0;
@@ -79,7 +79,7 @@ export class FakeNode {
     this.cluster = cluster;
   }
 
-  /** Whether it acts like a paused process, which responds only after it resumes. */
+  /** Whether the node acts like a paused process, which responds only after it resumes. */
   get paused(): boolean {
     return this.#paused;
   }
@@ -181,12 +181,12 @@ export class FakeNode {
     return { type: request.type, index: this.requests.length, value };
   }
 
-  /** All its connections end. */
+  /** Ends all connections of the node. */
   disconnect(): void {
     for (const connection of this.connections) connection.end();
   }
 
-  /** The process is gone. */
+  /** Simulates the death of the node's process. */
   kill(): void {
     this.listening = false;
     this.disconnect();
@@ -295,7 +295,7 @@ export class FakeCluster implements ClientTransport {
     return this.#members ?? this.nodes.map(({ address }) => address);
   }
 
-  /** These are the members from now on, and every node knows it. */
+  /** Sets the members of the cluster. Every node knows them at once. */
   set members(addresses: readonly string[]) {
     this.#members = addresses;
     this.membershipIndex++;

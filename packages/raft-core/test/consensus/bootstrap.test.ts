@@ -9,7 +9,7 @@ import type { ConsensusMessage } from '../../src/model/messages.js';
 import { initialSnapshotRecord } from '../../src/node/bootstrap/bootstrap.js';
 import { command, Net, storeOf, voters, type Wire } from '../support/net.js';
 
-/** Enough for many elections. */
+/** Milliseconds that suffice for many elections. */
 const LONG = 60_000;
 
 function cluster(...ids: string[]): Net {
@@ -653,7 +653,7 @@ describe('detected data loss (rule 22)', () => {
     net.advance(300);
     net.crash('a');
     net.crash('c');
-    // Restored from a copy that is indistinguishable from the original.
+    // c is restored from a copy that is indistinguishable from the original.
     Object.assign(net.node('c'), older);
     net.restart('b');
     net.restart('c');
@@ -705,7 +705,7 @@ describe('an old copy of a store', () => {
     expect(stop?.error.code).to.equal('STORE_REFUSED');
     expect(stop?.error.message).to.include('old copy').and.to.include('[OLD_COPY c]');
 
-    // Still rejected after its start count has caught up with the original's.
+    // The old copy is still rejected after its start count has caught up with the original's.
     net.crash('c');
     const before = net.node('c').of('stop').length;
     net.restart('c');

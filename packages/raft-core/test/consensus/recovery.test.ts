@@ -61,7 +61,7 @@ function peerUp(net: Net, at: string, peer: string): void {
   net.step(at, { type: 'peerUp', now: net.now, peer: nodeId(peer), store: net.node(peer).store, build });
 }
 
-/** All have X. Then c, d and e are cut off, and commit Y. */
+/** A cluster in which all nodes have X. Then c, d and e are cut off from a and b, and commit Y. */
 function split(): Net {
   const net = new Net(FIVE);
   net.elect('c');

@@ -33,7 +33,7 @@ export interface NetOptions {
    */
   readonly unbound?: readonly string[] | undefined;
   readonly seed?: number;
-  /** Of all initial members. Default: this build. */
+  /** The build of all initial members. Default: this build. */
   readonly build?: PeerBuild | undefined;
   /** Whether the builds support resting groups. By default they do not. */
   readonly rests?: boolean;
@@ -41,11 +41,11 @@ export interface NetOptions {
   readonly knowsInitialMembers?: boolean;
   readonly commandAfterRestore?: RaftApp['commandAfterRestore'];
   readonly restoreNeedsState?: boolean | undefined;
-  /** Dates the removals. */
+  /** Returns the date that is recorded for the removal of a member. */
   readonly date?: (() => number) | undefined;
 }
 
-/** Like 0.4.0, it leaves a group below the floor. */
+/** A build that, like 0.4.0, leaves a group below the cluster version floor. */
 export const RELEASED_BUILD = { min: 1, max: 10, floor: 1 };
 
 const BASE: Partial<ConsensusOptions> = { heartbeatInterval: 100, electionTimeoutMin: 500, electionTimeoutMax: 2000 };
@@ -91,7 +91,7 @@ export class NetNode {
   disk: (Entry | undefined)[] = [];
   writes: Write[] = [];
   committed = 0;
-  /** Its app applies no later entry. */
+  /** The highest index that the node's app may apply. */
   applyLimit = Infinity;
   /** The stored commit index and notes. */
   noted = 0;
@@ -103,7 +103,7 @@ export class NetNode {
   /** Every effect, for assertions. */
   effects: Effect[] = [];
   crashed: Error | undefined;
-  /** The cluster versions that its build knows, from its next start on. */
+  /** The cluster versions that the node's build knows, from its next start on. */
   build: PeerBuild = BUILD_VERSIONS;
 
   constructor(id: NodeId, core: Consensus, snapshot: SnapshotRecord) {
@@ -331,7 +331,7 @@ export class Net {
     const newest = node.writes.filter(({ hardState }) => hardState !== undefined).at(-1);
     if (newest?.hardState === undefined) return;
     node.hardState = newest.hardState;
-    // An older one that is written later must not replace it.
+    // An older hard state that is written later must not replace the newest one.
     node.writes = node.writes.map((write) =>
       write.write <= newest.write ? { ...write, hardState: undefined } : write,
     );
@@ -518,7 +518,7 @@ export class Net {
     return this.step(id, { type: 'propose', now: this.now, proposals: commands.map(command) });
   }
 
-  /** The process dies: unsynced writes are gone, its connections close. */
+  /** Simulates the death of a node's process: its unsynced writes are lost, and its connections close. */
   crash(id: string): void {
     const node = this.node(id);
     node.up = false;

@@ -29,7 +29,7 @@ export class Hosts extends SnapshotCluster {
     return call;
   }
 
-  /** `done`, or the code of the error. */
+  /** Waits for a call, and returns `done` or the code of its error. */
   outcome(call: Promise<unknown>): Promise<string> {
     return this.end(call).then(
       () => 'done',
@@ -88,7 +88,7 @@ export class Hosts extends SnapshotCluster {
       await this.until(`${name} has ${text}`, () => this.apps.get(name)?.state.at(-1)?.endsWith(text) === true);
   }
 
-  /** The group leaves the host, which does not lead it, and returns. */
+  /** Removes the group from a host that does not lead it, and adds it there again with the given replica number. */
   async comeBack(name: string, replica: number): Promise<void> {
     expect(await this.change({ type: 'remove', id: id(name) })).to.equal('done');
     await this.end(this.host(name).removeGroup(X));

@@ -142,20 +142,20 @@ export interface NodeSettings {
   readonly snapshotPatience?: number;
   readonly limits?: Partial<HostLimits>;
   readonly logCacheBytes?: number;
-  /** Whether its groups may rest; by default they may. */
+  /** Whether the node's groups may rest; by default they may. */
   readonly rest?: boolean;
   readonly checkInterval?: number;
-  /** By default `new`. */
+  /** Whether the node starts a new cluster or joins an existing one. Default: `new`. */
   readonly initial?: 'new' | 'existing';
   readonly cluster?: ClusterOption;
   /** The cluster versions that the build of the node knows. */
   readonly build?: VersionRange;
-  /** The message size limit of its transport. Default: 1,000,000. */
+  /** The message size limit of the node's transport. Default: 1,000,000. */
   readonly maxMessageBytes?: number;
   readonly storedGroups?: HostOptions['storedGroups'];
-  /** Replaces `main` and `others`. */
+  /** The host's groups. They replace `main` and `others`. */
   readonly groups?: HostOptions['groups'];
-  /** Default: the cluster's nodes, without their stores. */
+  /** The initial members. Default: the cluster's nodes, without their stores. */
   readonly members?: HostOptions['members'];
 }
 
@@ -183,7 +183,7 @@ export class SnapshotNode {
     return this.host.group('main');
   }
 
-  /** Where its log on disk begins and ends. */
+  /** Where the node's log on disk begins and ends. */
   get log(): string {
     const stored = this.storage.groups.get('main' as GroupId)?.stored;
     return `${String(stored?.firstIndex)}-${String(stored?.lastIndex)}`;

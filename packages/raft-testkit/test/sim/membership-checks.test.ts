@@ -34,7 +34,7 @@ class Trial {
   readonly ledger = new Ledger('main', this.kernel);
   #previous = 0;
 
-  /** Commits these, in term 1. */
+  /** Commits the configurations in term 1. */
   commit(...configurations: readonly Configuration[]): this {
     for (const configuration of configurations) {
       const payload = encodeConfiguration(configuration);

@@ -69,7 +69,7 @@ export class MovingGroup {
     this.#wanted[this.#random.int(3)] = this.#random.pick(others);
   }
 
-  /** A host deletes its replica, though that is still a member. */
+  /** Makes a host delete its replica, although that replica is still a member. */
   dropReplica(): void {
     const node = this.#random.pick(this.#wanted);
     const [host, replica] = [node.host, node.group(this.index)];
@@ -100,7 +100,7 @@ export class MovingGroup {
     return node.autoRenew !== true && store !== undefined && store !== node.disk.store;
   }
 
-  /** The two calls of a return. A deposed leader may get the first, and the second may be late, or not come at all. */
+  /** Adds a replica in two calls. A deposed leader may get the first, and the second may be late or never come. */
   #join(node: SimNode): void {
     const cluster = this.#cluster;
     const leaders = cluster.nodes.filter((each) => each.group(this.index)?.isLeader === true);

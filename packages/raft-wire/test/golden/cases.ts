@@ -261,7 +261,7 @@ const status: NodeStatus = {
   durableIndex: 301,
   snapshotIndex: 0,
   clusterVersion: 1,
-  // Omitted on the wire, as by a node without a configuration.
+  // This empty membership is omitted on the wire, as by a node without a configuration.
   membership: { index: 0, committed: true, joint: false, members: [], catchingUp: [] },
   phi: 0.5,
   failure: 'the disk is gone',
@@ -294,7 +294,7 @@ const status: NodeStatus = {
       replication: undefined,
     },
   ],
-  // As from a node that reports none of the optional fields.
+  // The optional fields are undefined, as from a node that reports none of them.
   build: undefined,
   uptime: undefined,
   pending: undefined,
@@ -589,7 +589,7 @@ function frames(): { value: unknown; bytes: Uint8Array } {
   return { value, bytes };
 }
 
-/** A message of background in pieces, which bulk overtakes. */
+/** The frames of a background message in pieces, which a bulk message overtakes. */
 function backgroundFrames(): { value: unknown; bytes: Uint8Array } {
   const writer = new FrameWriter({ maxFrameBytes: 1024 });
   const background = Uint8Array.from({ length: 1100 }, (_, i) => i & 0xff);

@@ -25,7 +25,7 @@ import { MapService } from '../support/service.js';
 
 const HOSTS = ['h1', 'h2', 'h3'];
 const KEYS = ['apple', 'fig', 'melon', 'pear'];
-/** More than a block of the file and the buffers before it, so that a reader can stop within a shard. */
+/** A value larger than a block of the file and the buffers before it, so that a reader can stop within a shard. */
 const LARGE = 'x'.repeat(1_000_000);
 
 const sourceOf = (bytes: Uint8Array): RestoreSource =>

@@ -8,7 +8,7 @@ import { DeclaredService } from '../declared/support/service.js';
 import { save } from '../support/save.js';
 
 const LARGE = 'x'.repeat(500_000);
-/** Three shards of 6 MB: too much to be joined. */
+/** The owners for three shards of 6 MB each, which are too large to be joined. */
 const OWNERS = Array.from('amt').flatMap((first) => Array.from({ length: 12 }, (_, i) => `${first}${i}`));
 
 describe('a large backup of the shards of a declared app', function () {

@@ -10,7 +10,7 @@ import { DeclaredService } from './support/service.js';
 
 const failsForPear = () => inCents((owner) => expect(owner).not.to.equal('pear'));
 
-/** Two shards, and 1 for each owner. */
+/** Starts a service with two shards, in which each owner has a balance of 1. */
 async function twoShards(ids = ['h1', 'h2', 'h3']): Promise<DeclaredService> {
   const cluster = await new DeclaredService(systemClock(), ids).deploy(sharded1, ids);
   const { commands } = cluster.connect(sharded1);

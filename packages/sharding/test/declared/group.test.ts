@@ -278,7 +278,7 @@ describe('the limits of a shard key', () => {
       cancel: (_, { timer }: { owner: string; timer: string }, { cancel }) => void cancel(timer),
     },
   });
-  /** As a host reports them, beside an empty group. */
+  /** The group's problems with limits, as reported by a host that also has an empty group. */
   const problems = ({ shard }: Group): string[] =>
     limitStatuses(combineReports([shard.replica.report(), new Group(app).shard.replica.report()]))
       .filter(({ problem }) => problem !== undefined)

@@ -37,7 +37,7 @@ describe('a shard with a log of calls', () => {
     const deposit = (group: Group, owner: string) => group.call('deposit', { owner, amount: 1 }, 'a');
     old.operate({ type: 'init' });
     deposit(old, 'fig');
-    // As 0.4.0 has stored it below that version.
+    // The metadata lacks `keyClock`, as 0.4.0 has stored it below cluster version 10.
     old.machine.meta = { ...old.machine.meta, keyClock: undefined };
     deposit(raised, 'pear');
     const range = { from: '', to: 'm' };

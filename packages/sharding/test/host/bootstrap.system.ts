@@ -8,7 +8,7 @@ import { Hosts, RELEASED } from '../support/hosts.js';
 const THREE = ['h1', 'h2', 'h3'];
 const hasStores = ({ epoch, hosts }: ShardMap): boolean =>
   epoch > 0 && Object.values(hosts).every(({ store }) => store !== undefined);
-/** A replica without members never campaigns. */
+/** Whether the replica has no voters in its configuration. Such a replica never campaigns. */
 const isBlank = (group: RaftGroup): boolean => group.consensusState.configuration.voters.length === 0;
 const leaderOf = (hosts: Hosts, group: string): Promise<RaftGroup> =>
   hosts.until(

@@ -48,7 +48,7 @@ describe('the leaders of groups', () => {
     });
     await client.changeMembership([{ type: 'prioritize', id: nodeId('h1'), priority: 1 }]);
     await service.untilMap('the chosen host leads it', () => leadersOn(service, 'h1').includes(chosen));
-    // All other groups too: only leader balancing moves them away again.
+    // Make h1 lead all other groups too, so that only leader balancing moves their leaders away again.
     for (const { host } of service.nodes.values())
       for (const each of host.groups.values())
         if (each.consensusState.role === 'leader') await each.transferLeadership(nodeId('h1')).catch(() => undefined);

@@ -52,7 +52,7 @@ async function run(seed: number, log: string[]): Promise<void> {
   writing.catch(() => stop.abort());
   const changes = (count: number): Promise<unknown> => {
     const end = hosts.admin.map().then(({ epoch }) => epoch + count);
-    // A service that has nothing to do is healthy instead.
+    // A service that has nothing to do never changes its map, so the wait also ends if all groups are healthy.
     return hosts.until(async () => {
       const { map, groups } = await hosts.admin.health();
       return map.epoch >= (await end) || groups.every(({ state }) => state === 'healthy');
@@ -69,7 +69,7 @@ async function run(seed: number, log: string[]): Promise<void> {
       await hosts.start([id]);
     },
     async 'lost disk'(id) {
-      // Only one failure at a time is promised to be survived.
+      // The service is only promised to survive one failure at a time.
       await hosts.untilHealthy();
       await hosts.wipe(id);
       await hosts.start([id], { initial: 'existing' });
@@ -113,7 +113,7 @@ async function run(seed: number, log: string[]): Promise<void> {
   for (const [key, value] of written) expect(await hosts.get(key), key).to.equal(value);
 }
 
-/** The group may have been merged away meanwhile. */
+/** Ignores a refused command, because its group may have been merged away meanwhile. Rethrows other errors. */
 function ifRefused(error: unknown): void {
   if (!(error instanceof RaftError) || error.code !== 'APP_ERROR') throw error;
 }

@@ -255,7 +255,7 @@ describe('ShardAdmin.recover', function () {
     await hosts.admin.recover({ hosts: ['h4', 'h5'] });
     await hosts.place(group, ['h1', 'h3']);
     await hosts.until(() => hosts.replica('h3', group)?.status().membership.committed, 'h3 knows the commit');
-    // Without other hosts and their maps, only the replica on h3 can tell them.
+    // Without other hosts and their maps, only the replica on h3 can notify the old members of their removal.
     await hosts.stop('h1', 'h2', 'h3');
     await hosts.start(['h3']);
     await hosts.start(['h4']);

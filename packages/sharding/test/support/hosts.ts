@@ -48,9 +48,12 @@ export interface StartOptions extends Partial<ShardRuntimeOptions> {
   readonly initialVersion?: number;
   /** Milliseconds for which an empty host listens for an older service. */
   readonly redialTime?: number;
-  /** Runs only the first group, as a service does that has no shards yet. */
+  /** Whether the host runs only the first group, as in a service that has no shards yet. */
   readonly withoutShards?: boolean;
-  /** Has no recovery service, as a released build. So no other host can tell it that its map is a second one. */
+  /**
+   * Whether the host lacks the recovery service, like a released build. Then no other host can notify it that its map
+   * is a second one.
+   */
   readonly withoutRecovery?: boolean;
   readonly maxEntryBytes?: number;
   /** The id that the host runs with, if that is not the name of its address and its directory. */

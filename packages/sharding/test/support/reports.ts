@@ -49,9 +49,9 @@ export function stateOf(members: readonly string[], clusterVersion = 10): GroupS
 
 export interface Facts {
   readonly down?: readonly string[];
-  /** Of each host. */
+  /** The quota of each host, in bytes. */
   readonly quota?: number;
-  /** By group. */
+  /** The size in bytes, by group. */
   readonly bytes?: Readonly<Record<string, number>>;
   readonly calls?: Readonly<Record<string, number>>;
   readonly change?: (report: HostReport) => HostReport;

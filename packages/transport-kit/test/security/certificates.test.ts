@@ -28,7 +28,7 @@ describe('the names of a certificate', () => {
   });
 
   it('cannot be smuggled into each other', () => {
-    // As Node writes a name with a comma in it (CVE-2021-44532).
+    // Node quotes a name with a comma in this way (CVE-2021-44532).
     const text = 'DNS:"a, URI:lol://node/n1", URI:"x\\", URI:lol://node/n2"';
     expect(namesOf(certificate(text))).to.deep.equal([
       'CN:alice',

@@ -205,7 +205,7 @@ describe('a gate', () => {
   });
 
   it('lets a node only read and forward', () => {
-    // Even if the policy gives the node a role by mistake.
+    // The restriction holds even if the policy gives the node a role by mistake.
     const policy = { ...EMPTY, certificates: [{ name: 'URI:lol://node/n2', role: 'admin' as const }] };
     const node = visit(policy, shown('URI:lol://node/n2'));
     const forwardable = new Set(['write', 'session', 'changeMembership', 'transferLeadership']);

@@ -22,7 +22,7 @@ describe('tokens', () => {
       `${token}A`,
       token.toUpperCase(),
       ` ${token}`,
-      // The secret of one with the id of another, and the other way round.
+      // The secret of one token with the id of another, and the other way round.
       token.replace('lol_ci_', 'lol_other_'),
       other.token.replace('lol_other_', 'lol_ci_'),
       createToken('ci', 'admin', Infinity).token,

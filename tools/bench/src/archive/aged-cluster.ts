@@ -19,9 +19,9 @@ import { inVirtualTime } from './virtual-time.js';
 
 /** Milliseconds in which the nodes adapt to a new load. */
 const SETTLE = 300_000;
-/** Each upload finds a new entry. */
+/** Milliseconds between writes: few enough that each upload finds a new entry. */
 const WRITE_PAUSE = 2_000;
-/** Heartbeats cause no request to the archive, and would take most of the time. */
+/** Heartbeats are rare, because they cause no request to the archive, and would take most of the run's time. */
 const consensus = { heartbeatInterval: 2_000, electionTimeoutMin: 10_000, electionTimeoutMax: 20_000 };
 
 export interface AgedSetup {

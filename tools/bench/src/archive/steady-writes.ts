@@ -17,7 +17,7 @@ export const HISTORY = 'bench-0';
 
 interface Period {
   readonly milliseconds: number;
-  /** The commands of each segment, and the bytes of each. */
+  /** The number of commands in each segment. Each command has `commandBytes` bytes. */
   readonly commands: number;
   readonly commandBytes: number;
   /** Called when the archive has the most segments. */

@@ -83,7 +83,7 @@ async function handle(request: NodeRequest): Promise<NodeResponse> {
   }
 }
 
-// Also fires if the parent process dies.
+// The `disconnect` event also fires if the parent process dies.
 process.once('disconnect', () => process.exit());
 process.on('message', (request: NodeRequest) => {
   void handle(request)

@@ -11,7 +11,7 @@ export type HandOverMethod = 'transfer' | 'SIGTERM';
 /** The cost of one leadership transfer, in milliseconds since it was requested. */
 export interface HandOver {
   readonly way: HandOverMethod;
-  /** Until another node had acknowledged a write. */
+  /** The time until another node had acknowledged a write. */
   readonly served: number;
   /** The longest gap between responses to a client that writes sequentially and retries. */
   readonly pause: number;

@@ -1,12 +1,12 @@
 // The loads that each library gets, one after another, on a new cluster.
 
 export interface Phase {
-  /** Absent for a warm-up, which is not reported. */
+  /** The name in the report. Absent for a warm-up, which is not reported. */
   readonly name?: string;
   readonly bytes: number;
   readonly concurrency: number;
   readonly milliseconds: number;
-  /** Ends a warm-up of lol before its time. */
+  /** The number of calls after which a warm-up of lol ends early. */
   readonly calls?: number;
 }
 
@@ -14,7 +14,7 @@ export interface Phase {
 export interface PhaseResult {
   /** Writes a second. */
   readonly rate: number;
-  /** Milliseconds. */
+  /** The 99th percentile of the latency, in milliseconds. */
   readonly p99: number;
 }
 

@@ -10,7 +10,7 @@ export interface Library {
   /** The program, and its arguments before those of a member. */
   readonly command: readonly [string, ...string[]];
   readonly needsWarmup: boolean;
-  /** Three, or four with a remote client. */
+  /** The number of processes: three, or four with a remote client. */
   readonly processes: number;
 }
 

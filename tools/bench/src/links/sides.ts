@@ -17,7 +17,7 @@ import { startKvs } from '../kvs/kvs-cluster.js';
 import type { BenchClient } from '../load/client.js';
 import type { LinkSide } from '../options.js';
 
-/** Milliseconds. It allows for a snapshot on a slow disk. */
+/** The timeout of a call, in milliseconds. It allows for a snapshot on a slow disk. */
 const CALL_TIMEOUT = 60_000;
 
 export type CatchUp = 'log' | 'snapshot';
@@ -81,7 +81,7 @@ const etcd: Side = {
   // Pre-vote is the default since etcd 3.5.
   start: (data, layout) => startEtcd(data, { ...layout, flags: ['--pre-vote', ...(layout.flags ?? [])] }),
   connect: ([address = '']) => EtcdClient.open(address, 1),
-  // etcd has no call for this, and keeps the 5,000 entries before a snapshot.
+  // etcd has no call that compacts its Raft log, and keeps the 5,000 entries before a snapshot.
   compact: (leader) =>
     withEtcd(leader, async (client) => {
       const filler = Buffer.from('x');

@@ -14,7 +14,7 @@ export interface LoadResult {
   readonly latency: LatencySummary;
   /** Failed calls by their message; they are not among `operations`. */
   readonly errors: Readonly<Record<string, number>>;
-  /** Set if the client was another process than the caller's. */
+  /** The client's resource use. Set if the client was another process than the caller's. */
   readonly client?: ResourceUse;
 }
 
@@ -24,7 +24,7 @@ export interface WindowListener {
   onEnd(): void;
 }
 
-/** So that calls that fail at once do not become a busy loop. */
+/** The pause after a failed call, so that calls that fail at once do not become a busy loop. */
 const PAUSE_AFTER_ERROR_MS = 20;
 const PRELOAD_CONCURRENCY = 64;
 export const WARMUP_CONCURRENCY = 64;

@@ -43,9 +43,9 @@ export interface Comparison extends Pair {
 
 export interface LoadComparison extends Comparison {
   readonly concurrency: number;
-  /** Milliseconds, over the calls of all rounds. */
+  /** The 99th percentile of the latency in milliseconds, over the calls of all rounds. */
   readonly p99: Pair;
-  /** Those that each leader has completed in its rounds. */
+  /** The number of snapshots that each leader has completed in its rounds. */
   readonly snapshots: Pair;
 }
 
@@ -53,7 +53,7 @@ export interface LoadComparison extends Comparison {
 const CLIENT_WARMUP = 2;
 /** The time in which the load of a round becomes steady. */
 const ROUND_WARMUP_MS = 200;
-/** A snapshot that outlasted its round would slow the other side instead of its own. */
+/** How long a round may wait for a running snapshot, which would otherwise slow the other side instead of its own. */
 export const SNAPSHOT_GRACE_MS = 10_000;
 /** Waiting for `--snapshots` takes at most this multiple of `--rounds`. */
 const MAX_ROUNDS_FACTOR = 4;

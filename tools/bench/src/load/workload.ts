@@ -8,9 +8,9 @@ export interface Workload {
   readonly reads: number;
   readonly readLevel: ReadLevel;
   readonly keys: number;
-  /** Milliseconds. */
+  /** The length of the warm-up, in milliseconds. */
   readonly warmup: number;
-  /** Milliseconds. */
+  /** The length of the measured window, in milliseconds. */
   readonly duration: number;
   readonly lockLoad?: LockLoad | undefined;
 }

@@ -10,7 +10,7 @@ import { Latencies } from '../load/latencies.js';
 import type { Job } from '../worker/job.js';
 
 const MODULE = fileURLToPath(new URL('../../../programs/mutex', import.meta.url));
-/** Go needs no time to optimize code. */
+/** The longest warm-up of etcd's mutex. It is short, because Go needs no time to optimize code. */
 const MAX_WARMUP_MS = 2_000;
 
 const run = promisify(execFile);

@@ -9,7 +9,7 @@ import { significant } from '../report/table.js';
 import { print, printTable } from './output.js';
 
 const FEW_ROWS = 1_000;
-/** The most that one command fills, which must keep the limits of time and size. */
+/** The most rows and bytes that one command inserts, because a command must keep the limits of time and size. */
 const FILL_BATCH = { rows: 1_000, bytes: 2 ** 20 };
 const OPEN_CALLS = 256;
 const CALLS_IN_A_ROUND = 100;

@@ -17,7 +17,7 @@ import { compareLatency, FIXED_RATE } from '../goals/latency.js';
 
 /** The larger state of the part `restarts`. etcd takes minutes to store a million keys. */
 const RESTART_KEYS = 200_000;
-/** Seconds. A scan and a watch run little code, which V8 optimizes soon. */
+/** Seconds of warm-up for a scan or a watch. They run little code, which V8 optimizes soon. */
 const SHORT_WARMUP = 3;
 
 function skip(program: string, debianPackage: string): Row[] {

@@ -22,7 +22,7 @@ interface Phase {
   readonly cpu: number;
   /** CPU milliseconds of the longest step. A server can do other work only between steps. */
   readonly longest: number;
-  /** In megabytes, when all garbage is collected. */
+  /** The heap in megabytes, after all garbage is collected. */
   readonly heap: number;
   readonly buffers: number;
   readonly rss: number;
@@ -30,7 +30,7 @@ interface Phase {
 
 /** Measures the memory and CPU time of the kvs state machine alone, in this process. */
 export function state({ json }: BenchOptions, keys: number): void {
-  // Its only warning would be that no heap is as large as this quota.
+  // Warnings are ignored, because the app's only warning would be that no heap is as large as this quota.
   const app = new KvsApp({ quotaBytes: Number.MAX_SAFE_INTEGER, onWarning: () => undefined });
   let index = 0;
   const key = (i: number): Buffer => Buffer.from(`key/${String(i % keys).padStart(9, '0')}`);

@@ -10,7 +10,7 @@ const LOAD_AT_START = process.platform === 'linux' ? loadavg()[0] : undefined;
 
 /** The environment in which a result was measured. */
 export interface Machine {
-  /** That of the checkout. It ends with `-dirty` if a file was changed, and is `unknown` without git. */
+  /** The commit of the checkout. It ends with `-dirty` if a file was changed, and is `unknown` without git. */
   readonly commit: string;
   readonly cpus: number;
   readonly cpu: string;
@@ -146,7 +146,7 @@ const HEADER = [
   'client',
 ];
 
-/** @param programs Others that the result depends on. */
+/** Describes the machine in one line. @param programs Other programs that the result depends on. */
 export function machineLine(on: Machine, programs: readonly string[] = []): string {
   const software = [`Node ${on.node}`, on.etcd?.replace(' Version:', '') ?? [], programs].flat().join(', ');
   const load = on.load === undefined ? '' : `; load average at the start ${on.load.toFixed(2)}`;

@@ -24,9 +24,9 @@ export interface Summary {
 export interface Ratio {
   readonly target: 'kvs' | 'app' | 'lock';
   readonly concurrency: number;
-  /** Above 1: kvs does more. */
+  /** The ratio of the throughputs. Above 1, kvs does more. */
   readonly throughput: number;
-  /** Below 1: kvs responds sooner. */
+  /** The ratio of the median latencies. Below 1, kvs responds sooner. */
   readonly p50: number;
   readonly p99: number;
 }

@@ -3,19 +3,19 @@ import { hostsOf } from '@lolraft/sharding/internal';
 import type { BenchOptions } from '../options.js';
 import { isFullyReplicated, type ShardedStore } from './sharded-store.js';
 
-/** Milliseconds. */
+/** Milliseconds after which the service replaces the replicas of a dead node. */
 const REPLACE_AFTER = 2_000;
 const POLL_INTERVAL = 50;
 const TIMEOUT = 600_000;
 
-/** Times are milliseconds, from the death of the node. */
+/** The result of one repair. Times are milliseconds from the death of the node. */
 export interface Repair {
   /** Replicas that the node had. */
   readonly replicas: number;
   readonly replaceAfter: number;
-  /** Until the first replica was placed elsewhere. */
+  /** The time until the first replica was placed elsewhere. */
   readonly begun: number;
-  /** Until all groups had their voters on other nodes. */
+  /** The time until all groups had their voters on other nodes. */
   readonly replicated: number;
 }
 

@@ -51,7 +51,7 @@ async function run(job: Job): Promise<void> {
   send({ type: 'result', result, window, cpu, rss: process.memoryUsage.rss() });
 }
 
-// Also fires if the parent process dies.
+// The `disconnect` event also fires if the parent process dies.
 process.once('disconnect', () => process.exit());
 process.once('message', (job: Job) => {
   run(job)

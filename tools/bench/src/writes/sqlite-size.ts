@@ -11,7 +11,7 @@ import { type Row, withTarget } from './rows.js';
 
 export const MB = 1e6;
 const VALUE_BYTES = 256;
-/** About half a megabyte, so that a command keeps its time limit, and does not delay heartbeats. */
+/** A command writes about half a megabyte, so that it keeps its time limit, and does not delay heartbeats. */
 const ROWS_PER_COMMAND = 2_000;
 const TIMEOUT_MS = 120_000;
 

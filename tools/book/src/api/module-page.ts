@@ -25,7 +25,7 @@ function linksTo(names: readonly string[]): string {
   return names.map((name) => `[\`${name}\`](#${name})`).join(', ');
 }
 
-/** The sections follow the source, which has the main exports first. This list is for looking up a name. */
+/** A list for looking up a name, because the sections follow the source, which has the main exports first. */
 function indexOf(exports: readonly Export[]): string {
   const names = exports.map(({ name }) => name).sort((a, b) => a.localeCompare(b, 'en'));
   return `::: details Exports from A to Z\n${linksTo(names)}\n:::`;

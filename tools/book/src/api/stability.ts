@@ -5,9 +5,9 @@ export const STABILITY = 'docs/reference/stability.md';
 /** An importable name, as the page on stability classifies it. */
 export interface ClassifiedEntry {
   readonly name: string;
-  /** The heading above its table. */
+  /** The heading above the entry's table. */
   readonly group: string;
-  /** The second column of its row, as Markdown. */
+  /** The second column of the entry's row, as Markdown. */
   readonly description: string;
 }
 

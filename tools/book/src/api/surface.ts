@@ -5,7 +5,7 @@ import { resolveAlias } from './signature.js';
 export interface Export {
   readonly name: string;
   readonly symbol: ts.Symbol;
-  /** Whether it remains only for old programs. */
+  /** Whether the export remains only for old programs. */
   readonly isLegacy: boolean;
 }
 

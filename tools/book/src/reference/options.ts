@@ -43,10 +43,10 @@ const SECTIONS: Readonly<Record<string, readonly [usage: string, type: string, .
   'AppBridge timings': ['its option `timings`', 'app-bridge/BridgeTimings'],
 };
 
-/** Lists the properties of the option types with their docstrings. An inherited one is described only once. */
 /** Programs from before 0.5.0 may have these options of `defineApp`. No new one needs them. */
 const ONLY_FOR_OLD_DATA = new Set(['version', 'previous', 'migrate', 'migrateRows', 'replicate', 'waitForVersion']);
 
+/** Lists the properties of the option types with their docstrings. An inherited one is described only once. */
 export function optionsPage(sources: Sources): string[] {
   const headings = new Map<ts.Node, string>();
   const sections = Object.entries(SECTIONS).flatMap(([heading, [usage, type, ...more]]) => {

@@ -401,7 +401,7 @@ describe('election', () => {
     const net = new Net(['a', 'b', 'c']);
     net.elect('a');
     net.advance(300);
-    // 8 MiB, which get an extra half second, followed by a small write.
+    // A write of 8 MiB gets an extra half second. A small write follows it.
     net.propose('a', 'x'.repeat(8 * 1024 * 1024));
     net.propose('a', 'y');
     net.advance(2_400, ['a']);

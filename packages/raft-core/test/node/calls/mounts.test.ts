@@ -233,7 +233,7 @@ describe('services of the app', () => {
     const call = rejection(mounts.call(invoke('Acquire'), context()));
     const source = iterate(mounts, 'Hang');
     void source.next();
-    // Its `return` does not wait for an item that never comes.
+    // The stream's `return` does not wait for an item that never comes.
     await source.return?.();
     expect(isClosed).to.equal(1);
     expect(mounts.close()).to.equal(true);

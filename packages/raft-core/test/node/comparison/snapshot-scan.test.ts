@@ -6,10 +6,10 @@ import { SumApp, type SumAppOptions } from '../../support/sum-app.js';
 import { alarmed, alarms, appOf, cluster, down, end, isHealthy, readLocally } from '../../support/sum-cluster.js';
 import { repairs, restart, sums, three } from '../../support/sum-cluster.js';
 
-/** Only the snapshots can show a difference. */
+/** App options with which only the snapshots can show a difference between replicas. */
 const PLAIN = { withState: false, respondsWithSum: false, repair: false, byMajority: false };
 
-/** Counts its views. */
+/** An app that counts its views. */
 class App extends SumApp {
   constructor(options: SumAppOptions = {}, comparison: object = {}) {
     super({ ...PLAIN, ...options });

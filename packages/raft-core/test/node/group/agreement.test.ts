@@ -19,7 +19,7 @@ import { peerIdentity } from '../../support/test-transport.js';
 import { ListApp, SnapshotCluster, type SnapshotNode } from '../../support/snapshot-cluster.js';
 
 const NEXT = { min: 1, max: 11 };
-/** A cluster that was upgraded, and not raised. */
+/** A cluster whose nodes were upgraded, but whose cluster version was not raised. */
 const UPGRADED = { name: 'test', token: '', initialVersion: 10 };
 const LEASES = new Map<string, SettingValue>([['group.leases', true]]);
 
@@ -213,7 +213,7 @@ describe('the status of a node', () => {
 
 /** Rule 20, for commands of apps. */
 describe('a command that older builds do not know', () => {
-  /** The first letter of a command says whether it needs the next version. */
+  /** An app in which the first letter of a command says whether the command needs the next version. */
   class NextApp extends ListApp {
     readonly versions: number[] = [];
 

@@ -102,7 +102,7 @@ async function alone(limits: Partial<HostLimits> = {}) {
   return started;
 }
 
-/** A leader of three, of which one follows. */
+/** Starts the leader of three nodes. Only `b` follows it. */
 async function leader() {
   const started = await start(['a', 'b', 'c']);
   const { clock, transport, group } = started;
@@ -290,7 +290,7 @@ describe('a group', () => {
       app.busy = new Promise<void>((resolve) => (release = resolve));
       const first = write();
       await clock.settle();
-      // They are committed while the app is busy with the first one.
+      // These two writes are committed while the app is busy with the first one.
       const waiting = [write(), write()];
       await clock.settle();
       const { commitIndex, appliedIndex } = group.status();
@@ -480,7 +480,7 @@ describe('a forwarding host', () => {
 });
 
 describe('a follower with readYourWrites', () => {
-  /** The leader responds at once that the write is the second entry after the follower's last one. */
+  /** Starts a follower. Its leader responds at once that a write is the second entry after the follower's last one. */
   async function follower() {
     let index = 0;
     const connection = {

@@ -347,7 +347,7 @@ describe('an app with a durable state (rule 25)', () => {
     await caughtUp(story);
   });
 
-  /** Each delays the follower, and returns the function that ends the delay. */
+  /** Ways to delay the follower. Each returns the function that ends the delay. */
   const delays: Record<string, (all: SnapshotCluster, late: SnapshotNode) => () => void> = {
     'fetches it': (_all, late) => hold(late, 'commit').release,
     'has no space for it': (_all, late) => {

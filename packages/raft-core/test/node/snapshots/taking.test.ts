@@ -200,7 +200,7 @@ describe('taking snapshots', () => {
       return undefined;
     });
     const call = watch(behind.group.takeSnapshot());
-    // Several retries, each of which writes the housekeeping.
+    // This time covers several retries, each of which writes the housekeeping.
     await all.clock.advance(2_000);
     expect([call.ending, records]).to.deep.equal(['open', []]);
     isFull = false;
@@ -477,7 +477,7 @@ describe('taking snapshots', () => {
       }
     }
 
-    /** @returns how many bytes it has. */
+    /** Reads the node's whole snapshot, and returns its size in bytes. */
     async function readAll(node: SnapshotNode): Promise<number> {
       let size = 0;
       for await (const { bytes } of node.group.readSnapshot(new AbortController().signal)) size += bytes.length;

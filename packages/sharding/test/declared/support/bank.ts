@@ -55,14 +55,14 @@ export const sharded1 = shardApp(bank1, {
   notes: (owner) => owner,
 });
 
-/** The app as 0.4.0 has run it: with a log of calls for good. */
+/** The app as 0.4.0 has run it: it always logs calls. */
 export function released<A extends DeclaredApp>({ app, keys }: ShardedApp<A>): ShardedApp<A> {
   return shardApp(asReleased(app), keys);
 }
 
 export const released1 = asReleased(bank1);
 
-/** A build whose migration multiplies each balance by 100. A row that has it twice, or never, gives another balance. */
+/** A build whose migration multiplies each balance by 100, so a row that is migrated twice, or never, is noticed. */
 export function inCents(check: (owner: string) => void = () => undefined) {
   const balances = (balance: number, owner: string): number => {
     check(owner);

@@ -14,7 +14,7 @@ export class Group {
   held: KeyRange[];
   #index = 0;
 
-  /** It has no state yet. With `asReleased`, its first entry gives it one. */
+  /** Creates a group without state. If the app comes from `asReleased`, the first entry creates the state. */
   constructor(app: DeclaredApp, held: KeyRange[] = [ALL_KEYS], options: Options = {}) {
     this.held = held;
     this.#caller = new Caller(app, undefined as never, {});

@@ -18,10 +18,10 @@ export class DeclaredService implements AsyncDisposable {
   readonly lines: string[] = [];
   /** The code that each host runs. */
   readonly apps = new Map<string, Pick<HostedShardedApp<DeclaredApp>, 'localReport'>>();
-  /** The end of the service fails unless this is empty. */
+  /** The divergences of replicas. Disposing of the service fails unless this list is empty. */
   readonly divergences: unknown[] = [];
 
-  /** For the hosts that start from now on. */
+  /** The options of the hosts that start from now on. */
   options: Partial<ShardHostOptions> = {};
 
   /** @param clock Pass the system clock to wait for tasks or upgrades: the app runs them in real time. */

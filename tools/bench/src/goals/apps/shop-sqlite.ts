@@ -8,7 +8,7 @@ const UPSERT = `INSERT INTO orders VALUES (?, ?, ?, ?, ?, 'open', ?, ?, ?) ${UPD
 
 export const app = defineApp({
   name: 'shop',
-  // It makes 0.4.0 log changes too, in `--goals older`.
+  // This option makes 0.4.0 log changes too, in `--goals older`.
   replicate: 'changes',
   state: sqlite(SHOP_SCHEMA),
   commands: {
@@ -34,7 +34,7 @@ export const app = defineApp({
   },
 });
 
-/** Few enough rows for a command's time limit. */
+/** The rows that one command adds: few enough for a command's time limit. */
 const BATCH = 100;
 
 export async function setup(client: DeclaredClient<typeof app>): Promise<void> {

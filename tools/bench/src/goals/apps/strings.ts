@@ -11,7 +11,7 @@ export function rowOf(n: number): { key: string; value: string } {
 
 export const app = defineApp({
   name: 'strings',
-  // It makes 0.4.0 log changes too, in `--goals older`.
+  // This option makes 0.4.0 log changes too, in `--goals older`.
   replicate: 'changes',
   state: () => ({ rows: new Table<string, string>() }),
   commands: { put: ({ rows }, { key, value }: { key: string; value: string }) => void rows.set(key, value) },
