@@ -328,7 +328,7 @@ const noHandleSync = {
   }),
 };
 
-/** Its options are `{ selector, message }`, one for each forbidden kind of node. */
+/** Forbids kinds of syntax nodes. The rule's options are `{ selector, message }`, one for each kind. */
 const noRestrictedSyntax = {
   meta: { type: 'problem', schema: false },
   create: (context) =>
@@ -358,7 +358,7 @@ const noMessageMatch = {
 
 const MAX_LINE_LENGTH = 120;
 
-/** The formatter wraps code, but not comments. */
+/** Limits the length of comment lines, because the formatter wraps only code. */
 const commentLength = {
   meta: { type: 'layout', schema: [], messages: { long: `Wrap this comment at ${MAX_LINE_LENGTH} characters.` } },
   create(context) {

@@ -86,7 +86,7 @@ export function isChecked(checker, parameter, seen = new Set()) {
   });
 }
 
-/** Such as `openStorage`, `RaftClient` for its constructor, or `RaftClient.write`. */
+/** The name of a parameter's function: `openStorage`, `RaftClient` for its constructor, or `RaftClient.write`. */
 export function ownerOf({ parent }) {
   return [parent.parent.name?.getText(), parent.name?.getText()].filter(Boolean).join('.');
 }
@@ -94,13 +94,13 @@ export function ownerOf({ parent }) {
 const EXEMPT = [
   // Methods of ports. lol calls them, and an adapter may ignore an option that the port gains.
   /^(\w+Transport|SimClient)\.connect |^\w+Snapshots\.open /,
-  // These get options that another function has checked and completed.
+  // These functions get options that another function has checked and completed.
   /^(Consensus|ConsensusState) | base$/,
-  // This runs for each message.
+  // A `WireReader` is created for each message, so a check would cost too much.
   /^WireReader /,
-  // These pass all options to a check, through a field or an interface that `isChecked` cannot follow.
+  // These methods pass all options to a check, through a field or an interface that `isChecked` cannot follow.
   /^StoreCalls\.\w+ |^RaftHost\.(create|start)Group options$/,
-  // Any name is valid: these are parsed flags.
+  // `connectionOf` gets parsed flags, so any name is valid.
   /^connectionOf /,
 ];
 

@@ -81,7 +81,7 @@ function steps(scale) {
     {
       name: 'simulator-changes',
       what: 'declared apps with different code on each node, through faults, deploys and restores',
-      // A third of the seeds of `simulator-nodes` choose this scenario, so these begin after them.
+      // A third of the seeds of `simulator-nodes` choose this scenario, so this step's seeds begin after them.
       command: [
         'node',
         'tools/node-sim/dist/src/main.js',
@@ -360,7 +360,7 @@ function steps(scale) {
     {
       name: 'release',
       what: 'the release checks, and also every package manager with tarballs, and every npm with the git URL',
-      // One process at a time would take hours.
+      // This step runs its tests in parallel, because one process at a time would take hours.
       command: ['npm', 'run', '--silent', 'test:all', '--', '--tiers=release'],
       env: { LOL_ALL_INSTALLS: '1' },
       resultLines: /installs|passed,|FAILED/,
@@ -399,7 +399,7 @@ function countMutants() {
   return Object.keys(JSON.parse(readFileSync(path.join(root, 'tools/mutants/record.json'), 'utf8'))).length;
 }
 
-/** 1 for a step that `--scale` does not change. */
+/** The scale at which a step runs: 1 if `--scale` does not change the step. */
 function scaleOf({ name, command, env }, scale) {
   const full = steps(1).find((step) => step.name === name);
   return isDeepStrictEqual([command, env], [full.command, full.env]) ? 1 : scale;
@@ -428,7 +428,7 @@ function run({ command: [program, ...args], env, resultLines }) {
       const figures = text
         .split('\n')
         .map((line) => line.trim())
-        // The list of the slowest files may match by their names.
+        // Drop the list of the slowest files, whose names may match `resultLines`.
         .filter((line) => !/^[\d.]+ s +[\d.]+ s /.test(line))
         .filter((line) => resultLines.test(line) || line.startsWith('To repeat it'));
       resolve({ code, seconds: Math.round((Date.now() - began) / 1000), figures: figures.slice(-6) });
@@ -488,7 +488,7 @@ for (const step of chosen) {
   const entry = { result: resultOf(code, figures), scale: scaleOf(step, scale), seconds, commit, date, machine };
   hasFailed ||= code !== 0;
   summary.push(`${step.name.padEnd(20)} ${String(seconds).padStart(5)} s  ${entry.result}`);
-  // After each step, so that an interrupted run keeps its results.
+  // The record is written after each step, so that an interrupted run keeps its results.
   if (values.write)
     writeFileSync(file, recordOf(all, { ...JSON.parse(readFileSync(file, 'utf8')), [step.name]: entry }));
 }

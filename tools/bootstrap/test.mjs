@@ -31,7 +31,7 @@ function readArguments() {
   const options = {
     grep: { type: 'string' },
     timeout: { type: 'string' },
-    // More than the cores, because tests also wait for timers and disks.
+    // There are more jobs than cores, because tests also wait for timers and disks.
     jobs: { type: 'string', default: String(Math.min(availableParallelism() + 2, 12)) },
     tiers: { type: 'string', default: 'test' },
     help: { type: 'boolean', short: 'h' },

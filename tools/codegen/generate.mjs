@@ -39,7 +39,7 @@ const FLAGS = [
  */
 function makeModule(args, cwd) {
   const before = process.cwd();
-  /** Counts as failed until pbjs calls back. */
+  /** The run counts as failed until pbjs calls back. */
   let failure = /** @type {Error | null} */ (new Error('it has not ended'));
   process.chdir(cwd);
   try {
@@ -123,9 +123,9 @@ export declare const shapes: Shape;
  * @param {string} text
  */
 function patchPbjsModule(text) {
-  // A root of its own: two versions of the package in one process must not replace each other's classes.
+  // The module gets its own root: two versions of the package in one process must not replace each other's classes.
   const ownRoot = replaceOnce(text, '$protobuf.roots["default"] || ($protobuf.roots["default"] = {})', '{}');
-  // The defaults of 64-bit fields too: --force-number changes only their types.
+  // Use the shared runtime, and make the defaults of 64-bit fields numbers: --force-number changes only their types.
   const ownRuntime = replaceOnce(ownRoot, '"protobufjs/minimal.js"', JSON.stringify(RUNTIME));
   const ownSetter = replaceOnce(ownRuntime, '\nconst $root = {};\n', `\n${ONE_OF_SETTER}\nconst $root = {};\n`);
   const code = ownSetter

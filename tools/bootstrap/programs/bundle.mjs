@@ -24,7 +24,7 @@ const { isCurrent } = start;
 
 const HERE = path.dirname(fileURLToPath(import.meta.url));
 const OWN = [path.join(HERE, 'bundle.mjs'), path.join(HERE, 'start.cjs')];
-/** Changes whenever the installed dependencies change. */
+/** A file that changes whenever the installed dependencies change. */
 const INSTALLED = path.join(root, 'node_modules/.package-lock.json');
 /** Not bundled: native code, packages that load their own files, and rarely used ones. The apps declare them. */
 const EXTERNAL = ['rocksdb', 'bufferutil', 'utf-8-validate', '@aws-sdk/*', '@grpc/*', 'grpc-health-check'];
@@ -47,7 +47,7 @@ const COMMON = {
   legalComments: 'none',
   // Keep line breaks, so that error locations are readable.
   minifySyntax: true,
-  // For --enable-source-maps. The maps refer to the modules in their packages.
+  // Source maps serve --enable-source-maps. They refer to the modules in their packages.
   sourcemap: 'linked',
   sourcesContent: false,
 };
@@ -179,7 +179,7 @@ async function bundle(app, esbuild) {
       // A server loads the installed ws, so that it gets its patch releases.
       full: await make('full', { external: [...EXTERNAL, 'ws'] }),
     };
-    // Only for the client: a server uses all of these modules, and often.
+    // Only the client loads built-in modules on demand: a server uses all of them, and often.
     loadOnDemand(path.join(folder, 'client.cjs'));
     for (const name of Object.keys(inputs)) toAscii(path.join(folder, `${name}.cjs`));
     const licence = licences([...new Set(Object.values(inputs).flat())]);
@@ -226,7 +226,7 @@ export async function bundlePrograms(apps) {
   writeCommit();
   const old = apps.filter((app) => !isFresh(app));
   if (old.length === 0) return;
-  // Imported lazily: an installation may lack esbuild.
+  // esbuild is imported lazily, because an installation may lack it.
   const esbuild = await import('esbuild');
   for (const app of old) await bundle(app, esbuild);
 }

@@ -152,7 +152,7 @@ describe('.ci/run', () => {
 
   /** Waits until `timeout` sleeps. At a signal right after its fork, it exits and leaves its child running. */
   const AWAIT_TIMEOUT = 'until [ "$(cut -d " " -f 3 /proc/$PPID/stat)" = S ]; do :; done';
-  // The shell of the step stands for npm, which passes no signal on to the test runner. `sleep` stands for that.
+  // The step's shell stands for npm, which forwards no signal to the test runner. `sleep` stands for the runner.
   const hangingTests = (action) =>
     `if [ "$*" = 'npm --silent test' ]; then ${AWAIT_TIMEOUT}; sleep 1000 & ${action}; wait; fi`;
   /** `setsid` gives the script a session and a process group with its own id. */
@@ -167,7 +167,7 @@ describe('.ci/run', () => {
       expect(status).to.not.equal(0);
       expect(steps.filter((step) => step.includes('test:system'))).to.deep.equal([]);
       const stat = `/proc/${readFileSync(inRepo('reports/pid'), 'utf8').trim()}/stat`;
-      // An orphan may stay a zombie.
+      // The orphaned `sleep` may stay a zombie, which counts as ended.
       while (/\(sleep\) [^Z]/.test(await readFile(stat, 'utf8').catch(() => ''))) await setImmediate();
     });
 

@@ -39,14 +39,14 @@ describe('npm test in a clone of HEAD with core.autocrlf, in a path with a space
   for (const major of [26])
     it(`passes on Node ${major}`, async () => {
       const { engines } = await prepareRuntimes([major]);
-      // Another user cannot read npm's cache.
+      // Node is copied out of npm's cache, which another user cannot read.
       cpSync(engines[0].file, path.join(home, 'bin/node'));
       const inherited = process.env.PATH.split(path.delimiter).filter((folder) => !folder.startsWith(root));
       const PATH = [path.join(home, 'bin'), ...inherited].join(path.delimiter);
       const cwd = path.join(home, 'lol');
       // With hard links, chown would change the files of this repository.
       await run(['git', 'clone', '--no-hardlinks', '--config', 'core.autocrlf=true', root, cwd]);
-      // Only the current user has the settings for the registry.
+      // The install runs as the current user, because only that user has the settings for the registry.
       await run(['npm', 'ci', '--prefer-offline', '--ignore-scripts'], { cwd, env: { ...process.env, PATH } });
 
       const isRoot = process.getuid() === 0;

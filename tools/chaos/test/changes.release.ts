@@ -23,7 +23,7 @@ type Client = DeclaredClient<(typeof STAMPED_MAPS)[keyof typeof STAMPED_MAPS]>;
 class Round {
   readonly history: MapOperation[] = [];
   readonly #key: string;
-  /** By value. Two stamps would show a run of a command that was not committed. */
+  /** The stamp of each value. Two stamps for one value would show a run of a command that was not committed. */
   readonly #stamps = new Map<string | null, string>();
   #lastValue: string | null = null;
   #calls = 0;

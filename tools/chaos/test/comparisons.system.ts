@@ -12,7 +12,7 @@ import { buildFor, engineFor, OWN_RUNTIME, prepareRuntimes } from '../src/cluste
 import { ledger } from './support/ledger.js';
 
 const LEDGER = { name: 'ledger', file: fileURLToPath(new URL('support/ledger-node.js', import.meta.url)) };
-/** Set by `npm run soak`. Without it, the tests that start processes are skipped. */
+/** The number of restarts, set by `npm run soak`. Without it, the tests that start processes are skipped. */
 const RESTARTS = Number(process.env['LOL_CHAOS_RESTARTS'] ?? 0);
 const BOUND = 60_000;
 

@@ -11,7 +11,7 @@ import { BOUND, log, runUnderFaults, SECONDS, SEED, SQLITE_FAULTS } from './supp
 const ORDERS = { name: 'orders', file: await quickProgram(new URL('support/orders-node.js', import.meta.url)) };
 const CUSTOMERS = 8;
 
-/** The only writer of its count, so it knows what each response must be. */
+/** A client that is the only writer of its order count, so it knows what each response must be. */
 class Customer {
   placed = 0;
   readonly #client: DeclaredClient<typeof orders>;

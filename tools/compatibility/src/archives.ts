@@ -5,7 +5,9 @@ import { until } from '@lolraft/tool-process-kit';
 import { Cluster } from './cluster.js';
 import { type Flags, type Service, serviceNamed } from './services.js';
 
-/** Their archives have two histories. The second begins with a restore of the first, and has merged segments. */
+/**
+ * Services whose archives have two histories. The second begins with a restore of the first, and has merged segments.
+ */
 const CHAINED = ['ledger-changes', 'ledger-changes-sqlite'];
 
 export const ARCHIVED = [
@@ -43,7 +45,10 @@ const CENTURY = `${100 * 365 * 86_400}s`;
 
 export const archiveOf = (cluster: Cluster): string => path.join(cluster.folder, 'archive');
 
-/** Nothing is pruned. Without shards no second backup falls due, so a restore needs the released backup and log. */
+/**
+ * Starts a service with an archive that is never pruned. Without shards no second backup falls due, so a restore needs
+ * the released backup and log.
+ */
 export async function startArchiving(cluster: Cluster, service: Service, flags: Flags = {}): Promise<void> {
   const every = service.isSharded ? '5s' : CENTURY;
   const to = archiveOf(cluster);
@@ -76,7 +81,7 @@ export async function awaitArchive(cluster: Cluster, { isSharded }: Service): Pr
   );
   await until(async () => {
     const { clusters } = await verifyArchive(cluster);
-    // A backup gets its date after it has begun, so only the second is sure to have begun later.
+    // A backup gets its date after it has begun, so only the second one dated after `now` surely began after `now`.
     return clusters.some(({ backups, periods }) =>
       isSharded
         ? backups.filter(({ date }) => Date.parse(date) > now).length >= 2

@@ -9,7 +9,7 @@ import { FIXTURES } from './fixtures.js';
 
 const run = promisify(execFile);
 
-/** The ports are those in the stored data. Nothing listens on them: see `fixtures/programs/map-ports.cjs`. */
+/** The members, with the ports of the stored data. Nothing listens on these: see `fixtures/programs/map-ports.cjs`. */
 export const MEMBERS = [1, 2, 3].map((i) => ({ id: `n${i}`, port: 14_700 + i }));
 
 /** A command of lol, or a file in `fixtures/programs`. */
@@ -18,7 +18,7 @@ export type Program = 'kvs' | 'lock' | 'raftctl' | `${string}.mjs`;
 export type NodeStatus = Awaited<ReturnType<RaftClient['status']>>;
 
 export interface ClusterOptions {
-  /** Default: 3. */
+  /** The number of members. Default: 3. */
   readonly size?: number;
   /** Whether kvs and raftctl use the certificates in the folder `tls`. */
   readonly tls?: boolean;
@@ -67,7 +67,7 @@ export class Cluster implements AsyncDisposable {
     return new Cluster(checkout, servers, tls);
   }
 
-  /** With the stored port. */
+  /** The URL of a member, with the port of the stored data. */
   urlOf(id: string): string {
     return `${this.#hasTls ? 'wss' : 'ws'}://127.0.0.1:${MEMBERS.find((member) => member.id === id)?.port}`;
   }
@@ -87,7 +87,7 @@ export class Cluster implements AsyncDisposable {
     await this.run('raftctl', ['cert', ...args, '--dir', folder]);
   }
 
-  /** A path in the cluster's folder, which is also that of the programs. */
+  /** A path in the cluster's folder, which also holds the fixture programs. */
   file(name: string): string {
     return path.join(this.folder, name);
   }
@@ -99,7 +99,7 @@ export class Cluster implements AsyncDisposable {
     return await Promise.all(addresses.map((address) => client.group(group).status(address)));
   }
 
-  /** Of the group `main`, without TLS. */
+  /** The highest commit index of the group `main`. It is read without TLS. */
   async commitIndex(): Promise<number> {
     return Math.max(...(await this.statuses()).map(({ commitIndex }) => commitIndex));
   }

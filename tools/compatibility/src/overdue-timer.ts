@@ -5,7 +5,7 @@ import { buildCommit } from '@lolraft/tool-process-kit';
 import { Cluster } from './cluster.js';
 import { overdueTimer } from './services.js';
 
-/** 0.2.0. Later builds leave its clusters at version 7, but raise their own to 8. */
+/** The commit of 0.2.0. Later builds leave its clusters at version 7, but raise their own to 8. */
 const CREATOR = '2aeb85ef';
 
 /** While this file exists, the clock of `alarm.mjs` is before the date of its timers. */

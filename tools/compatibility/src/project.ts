@@ -37,9 +37,9 @@ const CONFIGS = {
 /** Released programs that use what a later release has removed. Its changelog has an upgrade step for each. */
 const REMOVED: Readonly<Record<string, readonly string[]>> = {
   '5959b35': [
-    // It calls `connect(addresses)`, the client of class apps.
+    // This example calls `connect(addresses)`, the client of class apps.
     'examples/python-app.ts',
-    // Its programs start, connect to or test a class app.
+    // This page's programs start, connect to or test a class app.
     'examples/docs/docs-reference-class-apps',
   ],
 };

@@ -24,7 +24,7 @@ async function recordData(checkout: string, service: Service, storage: string, i
     await service.upgrade(cluster);
     await service.write(cluster);
   }
-  // The log after the snapshots then has a move of keys too.
+  // A second split puts a move of keys into the log after the snapshots too.
   if (service.isSharded) await cluster.run('raftctl', ['shards', 'split', 'p']);
   const contents = await service.contents(cluster);
   const history = (await service.history?.(cluster)) ?? '';

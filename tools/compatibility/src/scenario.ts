@@ -21,7 +21,7 @@ export interface Scenario extends ClusterOptions {
   stop?(cluster: Cluster): Promise<void>;
   /** Runs after the recording, and before the test. @throws unless the stopped directories have that state. */
   inspect?(cluster: Cluster): Promise<void>;
-  /** Whether its replicas differ, so that the comparison may raise its alarm. */
+  /** Whether the scenario's replicas differ, so that the comparison may raise its alarm. */
   readonly hasDispute?: boolean;
   /** What holds besides the contents. */
   readonly check?: Check;

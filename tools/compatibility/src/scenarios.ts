@@ -19,7 +19,7 @@ async function bringBack(cluster: Cluster, id: string): Promise<void> {
   await cluster.run('raftctl', ['add', id, cluster.urlOf(id)]);
 }
 
-/** Without n1, a write needs the vote of n3. */
+/** Checks that n3 is a voter: while n1 is stopped, a write needs n3 for its majority. */
 async function checkThatN3Votes(cluster: Cluster, service: Service): Promise<void> {
   await cluster.servers.terminate('n1');
   await service.write(cluster);
@@ -46,7 +46,7 @@ function recovered(name: string, service: Service): Scenario {
     name,
     service,
     async arrange(cluster) {
-      // After this write, n1 has all that came before.
+      // With n2 stopped, the write needs n1, which then has all earlier entries.
       await cluster.servers.terminate('n2');
       await service.write(cluster);
       await cluster.servers.kill('n3');

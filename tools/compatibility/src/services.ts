@@ -140,7 +140,7 @@ async function takeToken(cluster: Cluster): Promise<void> {
   await cluster.run('lock', ['quota', `waiters=${1 + (token % 9_999_991)}`]);
 }
 
-/** What outlives a restore or a recovery, which end all sessions. */
+/** The lock service's quotas and token order, which outlive a restore or a recovery. Both end all sessions. */
 const lockTokens: Service = {
   name: 'lock-tokens',
   isSharded: false,
@@ -169,7 +169,7 @@ function app(name: string, program: Program, isSharded: boolean, ...variant: rea
   };
 }
 
-/** Its program has a copy of the example that replaces `keyedApp`, as a user's has. */
+/** A keyed app. Like a user's program, it has a copy of the example that replaces `keyedApp`. */
 const keyedApp: Service = {
   ...app('keyed-app', 'stock.mjs', true),
   async start(cluster, options) {
@@ -272,7 +272,7 @@ export const groups = app('groups', 'journals.mjs', false, 'groups');
 /** See `fixtures/programs/alarm.mjs`. Its contents are the keys of its effects. Only a backup is recorded. */
 export const overdueTimer: Service = { ...app('overdue-timer', 'alarm.mjs', false), isDeclared: true, storages: [] };
 
-/** It needs `installStarter`. */
+/** The starter as a service. Call `installStarter` before it starts. */
 export const starter: Service = { ...app('starter', 'starter.mjs', false), isDeclared: true };
 
 export const SERVICES: readonly Service[] = [

@@ -5,7 +5,10 @@ import { promisify } from 'node:util';
 import type { Cluster } from './cluster.js';
 import { FIXTURES, ROOT } from './fixtures.js';
 
-/** As docs/web-app.md has it, but with this checkout's better-sqlite3, because older ones compile for minutes. */
+/**
+ * A script that installs the starter as docs/web-app.md does, but with this checkout's better-sqlite3, because older
+ * ones compile for minutes.
+ */
 const INSTALL = `
 tar -xzf "$1" --no-same-owner
 npm run pack --prefix "$2" -- "$PWD/vendor" lolraft @lolraft/app-sqlite

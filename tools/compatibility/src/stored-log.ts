@@ -5,7 +5,7 @@ export interface StoredEntry {
   readonly index: number;
   readonly kind: string;
   readonly payload: string | { readonly base64: string };
-  /** Of a declared app: a command, or an entry that its leader has written. */
+  /** The decoded entry of a declared app: a command, or an entry that its leader has written. */
   readonly app?: { readonly name?: string; readonly input?: unknown; readonly operation?: { readonly type: string } };
 }
 

@@ -118,7 +118,7 @@ function killedInPause(...more: TallyVariant): Scenario {
 function killedInMove(): Scenario {
   const scenario = archived('killed-in-move', 'shards');
   const SWITCH = '"phase":"switch"';
-  /** Counts in the files, because `raftctl log dump` takes longer than the phase. */
+  /** Counts the phases `switch` directly in the log files, because `raftctl log dump` takes longer than the phase. */
   const switchesIn = (folder: string): number =>
     readdirSync(folder, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && entry.name.endsWith('.log'))

@@ -60,7 +60,8 @@ for (const release of releases('archives'))
         const contents = await service.contents(cluster);
         await awaitArchive(cluster, service);
         const backsUpSwitch = service.isDeclared === true && !service.isSharded && !name.startsWith('ledger-changes');
-        // A backup's name ends with a number that the switch raises, and each applied migration, such as a schema.
+        // A backup's name ends with a number that rises with the switch and with each applied migration, such as a
+        // schema.
         const ending = name.endsWith('sqlite') ? '-3' : '-2';
         const newest = async () => (await verifyArchive(cluster)).clusters.at(-1)?.backups.at(-1)?.name ?? '';
         if (backsUpSwitch) await until(async () => (await newest()).endsWith(ending), 'a backup that needs no calls');

@@ -4,7 +4,7 @@ import { describe, it } from 'mocha';
 import { releases, ROOT } from '../src/fixtures.js';
 import { Project } from '../src/project.js';
 
-// examples.release.ts also runs them, with their own tests.
+// examples.release.ts also runs the released examples, with their own tests.
 for (const release of releases('examples'))
   describe(`examples of ${release}`, () => {
     it('compile', () => {

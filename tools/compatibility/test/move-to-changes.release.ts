@@ -54,7 +54,7 @@ describe(`a declared app of ${RELEASE}`, function () {
       const operate = async () => {
         await progress('n1');
         await withKey();
-        // That release lacks the floor, so only a full stop upgrades it.
+        // The old release lacks the version floor, so only a stop of all nodes upgrades its cluster.
         await cluster.restart('n1', commandOf('n1', 'new'));
         await until(() => cluster.log('n1').includes('Stop all nodes'), 'n1 refuses the others');
         await progress('n2');

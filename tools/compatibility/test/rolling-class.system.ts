@@ -5,7 +5,7 @@ import { connect, defineApp, jsonCodec, RaftAppClient } from 'lolraft';
 import { describe, it } from 'mocha';
 import { IDS, installRolling, RELEASED } from './support/rolling.js';
 
-/** For clients of `fixtures/programs/rolling-class.mjs`. */
+/** The app definition for clients of `fixtures/programs/rolling-class.mjs`. */
 const bank = defineApp({
   name: 'bank',
   state: () => ({}),

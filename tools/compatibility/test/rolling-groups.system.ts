@@ -28,7 +28,7 @@ const raftctl = (checkout: string, ...args: string[]) =>
 
 const verify = (checkout: string, archive: string) => raftctl(checkout, 'archive', 'verify', archive);
 
-/** Its output, whatever the exit code. */
+/** The output of `raftctl status`, whatever its exit code. */
 async function status(addresses: readonly string[]): Promise<string> {
   const result = await raftctl(ROOT, 'status', '--endpoints', addresses.join()).catch((error: unknown) => error);
   const { stdout, stderr } = result as { stdout: string; stderr: string };
@@ -54,7 +54,7 @@ async function status(addresses: readonly string[]): Promise<string> {
         for (; !isOver; list.push(list.length))
           await Promise.all([numbers.group(group).write(list.length), setTimeout(20)]);
       };
-      /** The node then leads `main`, and has written to the archive. */
+      /** Restarts a node with a build. The node then leads `main`, and has written to the archive. */
       const deploy = async (id: string, build: string, signal: 'SIGTERM' | 'SIGKILL') => {
         await cluster.node(id).process?.stop(signal);
         await cluster.start(id, commandOf(id, build, archive));

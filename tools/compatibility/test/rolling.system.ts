@@ -85,7 +85,7 @@ const HEADER_BYTES = 64;
               expect(await version()).to.equal(11);
               for (const id of IDS) await progress(id);
             } else {
-              // All members have run this build, and the way back is still open.
+              // All members have run this build, and a rollback is still possible.
               for (const build of ['old', 'new']) await deploy('n3', build, 'SIGTERM');
               expect(await version()).to.equal(10);
               await app.client.raiseClusterVersion(11);

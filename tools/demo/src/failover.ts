@@ -22,7 +22,7 @@ const PLAN = {
 /** Acknowledged writes between two kills. */
 const WRITES_BETWEEN_KILLS = 50;
 
-/** One kill; resolves with the milliseconds until the next acknowledged write. */
+/** Kills the leader once, and resolves with the milliseconds until the next acknowledged write. */
 async function failOver(cluster: LocalCluster, writes: NumberedWrites): Promise<{ id: string; took: number }> {
   const { leader } = cluster;
   if (leader === undefined) throw new LocalFailure('no node leads');

@@ -63,7 +63,7 @@ export const app = defineApp({
 });
 `;
 
-/** It exits without a shutdown, which may drop the log. */
+/** A node that writes a log of calls. It exits without a shutdown, because a shutdown may drop the log. */
 const OLD_NODE = `// old-node.mts
 import { asReleased } from '@lolraft/app/internal';
 import { start } from 'lolraft';

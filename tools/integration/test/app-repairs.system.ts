@@ -47,7 +47,7 @@ describe('raftctl and a declared app', function () {
     const first = await runCalls();
     const key = await first.commands.later();
     await until(() => counter.runs === 1, 'the timer');
-    // Unlike close, this takes no snapshot.
+    // Unlike `close`, `shutdown` takes no snapshot.
     await first.raft.shutdown();
     await first.close();
     const { stdout } = await raftctl('log', 'dump', folder, '--json');
@@ -159,7 +159,7 @@ describe('raftctl and a declared app', function () {
     }
     const options = { id: 'n1', cluster: 'count', members: { n1: address }, endOnSignals: false, log: () => undefined };
     const [old, recovered] = [path.join(folder, 'old'), path.join(folder, 'recovered')];
-    // The log of this `RaftApp` is that of the class.
+    // This `RaftApp` writes the same log as a class app.
     const withClassLog = () =>
       typedApp(
         { apply: () => 1, query: () => 0, install: () => undefined, snapshot: () => expect.fail('no snapshot is due') },

@@ -98,7 +98,7 @@ describe('a blocked event loop', function () {
     expect(term()).to.equal(after);
   });
 
-  /** A leader's heartbeat has passed through every node a few times. */
+  /** Waits until a leader's heartbeat has passed through every node a few times. */
   async function settled(): Promise<void> {
     const beats = nodes.map((node) => node.state?.beat ?? 0);
     await until(() => nodes.every((node, i) => (node.state?.beat ?? 0) >= (beats[i] ?? 0) + 10), 'ten more reports');

@@ -90,7 +90,7 @@ describe('a backup and its restore', function () {
     await old.close();
     const starts = Promise.all(['n1', 'n2'].map((id) => startNode(id, { bootstrap: 'manual' })));
     for (const address of [n1, n2]) await nodes.logged(`raftctl init --endpoints ${address}`);
-    // A command that ends once it has sent the file.
+    // This request stands for a `raftctl init` that ends once it has sent the file.
     const connection = await new WsClientTransport().connect(n1, {});
     const { clusterId } = await requestRestore(connection, {}, createReadStream(file)).finally(() =>
       connection.close(),

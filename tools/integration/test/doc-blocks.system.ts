@@ -24,31 +24,31 @@ const CHECKED_HERE = new Set(['ts', 'sh', 'json']);
 const NOTHING_TO_RUN = new Set(['text', 'mermaid']);
 /** Blocks that a specific test checks, with their page and count. Any additional block would go unchecked. */
 const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: number]>> = {
-  // testkit-readme.system.ts runs them.
+  // testkit-readme.system.ts runs these blocks.
   js: ['docs/reference/testkit.md', 3],
   'js testkit': ['packages/raft-testkit/README.md', 1],
-  // apps/kvs/test/cli/client-readme.system.ts and apps/lock/test/client/readme.system.ts run them.
+  // apps/kvs/test/cli/client-readme.system.ts and apps/lock/test/client/readme.system.ts run these blocks.
   'js kvs': ['packages/kvs-client/README.md', 1],
   'js lock': ['packages/lock-client/README.md', 1],
-  // tools/packaging/test/frameworks.release.ts compiles and runs them.
+  // tools/packaging/test/frameworks.release.ts compiles and runs the recipes.
   'ts recipe': ['docs/frameworks.md', 6],
-  // runbook-drill.system.ts runs it.
+  // runbook-drill.system.ts runs the drill.
   'ts drill': ['docs/runbooks/backup-and-restore.md', 1],
-  // raftctl-sql.system.ts runs it.
+  // raftctl-sql.system.ts runs this block.
   'sh sqlite': ['docs/runbooks/backup-and-restore.md', 1],
-  // Below.
+  // The last suite of this file runs the Python blocks.
   python: ['docs/other-languages.md', 1],
   'python readme': ['packages/app-bridge/README.md', 1],
-  // packages/raft-metrics/test/dashboard.test.ts compares it with what is there.
+  // packages/raft-metrics/test/dashboard.test.ts checks the paths in this Prometheus configuration.
   yaml: ['docs/metrics.md', 1],
-  // helm/chart.release.ts compares their names with those of the chart.
+  // helm/chart.release.ts compares the names in these blocks with those of the chart.
   'yaml chart': ['docs/reference/chart.md', 2],
-  // first-cluster.system.ts runs its command.
+  // first-cluster.system.ts runs the unit's command.
   'ini systemd': ['docs/first-cluster.md', 1],
-  // They need other machines, with systemd and a firewall: only their commands and options are checked here.
+  // These blocks need other machines, with systemd and a firewall: only their commands and options are checked here.
   'sh install': ['docs/first-cluster.md', 3],
   'sh machine': ['docs/first-cluster.md', 1],
-  // packages/raft-wire/test/docs.test.ts encodes them.
+  // packages/raft-wire/test/docs.test.ts encodes these messages.
   'hex hello': ['docs/reference/protocol.md', 1],
   'hex hello-reply': ['docs/reference/protocol.md', 1],
   'hex call': ['docs/reference/protocol.md', 1],
@@ -59,11 +59,11 @@ const CHECKED_THERE: Readonly<Record<string, readonly [page: string, blocks: num
   // tools/packaging/test/starter compares the excerpts with the starter, and applies the changes to it.
   'ts starter': ['docs/web-app.md', 3],
   diff: ['docs/web-app.md', 1],
-  // erasure.system.ts deploys it.
+  // erasure.system.ts deploys this block.
   sql: ['docs/reference/erasure.md', 1],
-  // packages/app-sqlite/test/growth.system.ts runs it.
+  // packages/app-sqlite/test/growth.system.ts runs this block.
   'sql growth': ['docs/reference/growth.md', 1],
-  // nginx.system.ts takes it as it is.
+  // nginx.system.ts uses this configuration unchanged.
   nginx: ['docs/reference/server.md', 1],
 };
 
@@ -95,9 +95,9 @@ const OTHERS = new Set([
   // Shell builtins.
   ...['.', 'cd', 'echo', 'exit', 'export', 'jobs', 'printf', 'read', 'set', 'source', 'trap', 'true', 'umask', 'wait'],
   'unset',
-  // Calls a node over gRPC.
+  // buf calls a node over gRPC.
   'buf',
-  // tools/packaging runs their commands.
+  // tools/packaging runs the commands of these package managers.
   ...['bun', 'pnpm', 'yarn'],
 ]);
 /** Commands that `npx` downloads. */
@@ -271,7 +271,7 @@ describe('code in the docs', function () {
         for (const script of scripts)
           for (const command of commandsIn(script.text)) {
             const [program = ''] = command;
-            // A script beside the page.
+            // A command may be a script beside the page.
             if (program.includes('/') && existsSync(path.join(root, path.dirname(page), program))) continue;
             const fault = faultOfCommand(command, declared, known, true, page);
             if (fault !== undefined) faults.push(`${where(script)}: ${command.join(' ')}: ${fault}`);
@@ -299,7 +299,7 @@ describe('code in the docs', function () {
   describe('for an app in Python', () => {
     let folder = '';
     before(() => {
-      // Beside this test, so that the packages are found from there.
+      // The folder is beside this test, so that programs in it find the packages.
       folder = mkdtempSync(fileURLToPath(new URL('./doc-blocks-', import.meta.url)));
     });
     after(() => rmSync(folder, { recursive: true, force: true }));

@@ -48,7 +48,7 @@ describe('raftctl compact', function () {
       });
       return start({ id: 'n1', members: { n1 }, app, folder: folder.path, sqlite: SQLITE_BINDING, ...QUIET });
     };
-    // These bytes are the id in the node of the tree.
+    // The row's id has these bytes, so that a search of the files finds it in the node of the R-tree.
     const ID = 'zprivate';
     {
       await using node = await open({});

@@ -52,7 +52,7 @@ describe('follow and watch', () => {
       await using asWriter = connect(writer);
       await using asReader = connect(reader);
 
-      // More than the transport buffers for a consumer that does not read.
+      // These commands exceed what the transport buffers for a consumer that does not read.
       const commands = Array.from({ length: 40 }, (_, i) => String(i).padEnd(100_000));
       const { position: after } = (await asReader.watch(null).next()).value ?? {};
       const feeds = [asAdmin.follow({ after }), node.follow()];

@@ -53,7 +53,7 @@ class GrowingCluster extends MemoryCluster<Node> {
         if (!(error instanceof RaftError)) throw error;
         if (error.outcome === 'unknown') this.#unknown.push(name);
       }
-      // All nodes share a core, and have to join as well.
+      // The writer pauses, because all nodes share a core and need time to join.
       await waitFor(this.clock, 20);
     }
   }
@@ -124,7 +124,7 @@ describe('a hundred nodes in one process', function () {
     ['all of them vote', 33, 100],
   ] as const) {
     it(`join one initial member under write load, of whom ${what}, and leak nothing`, async () => {
-      // Mocha's own timer runs from the first await on.
+      // Mocha's own timer starts at the first await, so the resources are counted after one.
       await Promise.resolve();
       const before = resources();
       {

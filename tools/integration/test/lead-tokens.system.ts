@@ -114,7 +114,7 @@ for (const [kind, app] of Object.entries(APPS))
       cpSync(nodes.path('old'), nodes.path('copy'), { recursive: true });
       await lead('old', {}, () => online('recover', '--host', 'n2', '--yes-i-know'));
       nodes.members = { n1 };
-      // The second era is above the one that the copy begins.
+      // This second recovery begins an era above the one that the recovery of the copy begins.
       await recover('old', 'again');
       await lead('again');
       await recover('copy', 'recovered');

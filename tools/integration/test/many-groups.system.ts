@@ -8,7 +8,7 @@ import { type RaftAppNode, start } from 'lolraft';
 import { after, before, describe, it } from 'mocha';
 
 const IDS = ['n1', 'n2', 'n3'];
-/** Each has all nodes as members. The group `pair` has only n2 and n3. */
+/** Groups that have all nodes as members. The group `pair` has only n2 and n3. */
 const TENANTS = Array.from({ length: 100 }, (_, i) => `t${i}`);
 const POISON = Uint8Array.of(255);
 
@@ -21,7 +21,7 @@ interface Status {
 /** The groups whose app has got a query. */
 const queried = new Set<string>();
 
-/** It has no state, and fails on `POISON`. */
+/** An app that has no state, and fails on `POISON`. */
 function tenantApp({ group }: { readonly group: string }): RaftApp {
   return {
     apply: (commands) =>

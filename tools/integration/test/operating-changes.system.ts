@@ -37,7 +37,7 @@ describe('operating a declared app', function () {
 
   it('has its first state when init returns', async () => {
     await listen('n1');
-    // A migration takes many turns of the event loop for this.
+    // The state is so large that a migration takes many turns of the event loop.
     const state = () => ({ rows: new Table(Array.from({ length: 50_000 }, (_, n) => [n, n] as const)) });
     const starting = start({ ...cluster.options('n1'), app: notes('memory', [], { state }), bootstrap: 'manual' });
     try {
@@ -118,7 +118,7 @@ describe('operating a declared app', function () {
     );
     await node.commands.touch();
     select(cluster.path('n1', 'state/main/app.db'), 'INSERT INTO rows VALUES (1, 1, NULL) RETURNING key');
-    // No later backup may have that row.
+    // Later backups are deleted below, because they would have the row that was inserted outside the log.
     const older = backups();
     await node.commands.touch();
     await stopArchived();

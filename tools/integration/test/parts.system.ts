@@ -19,7 +19,7 @@ import ts from 'typescript';
 import { type Condition, changedProgram, freePortRange, until } from '@lolraft/tool-process-kit';
 
 const SOURCE = fileURLToPath(new URL('../../../../examples/parts.ts', import.meta.url));
-/** Beside this test, so that the packages are found from there. */
+/** The compiled example is beside this test, so that it finds the packages. */
 const PROGRAM = new URL('./parts-counter.mjs', import.meta.url);
 
 /** The counter that is composed from its parts, as a reader would copy it. */
@@ -76,7 +76,7 @@ describe('the counter from its parts', () => {
     expect(outputText.match(/7000/g), 'its ports').to.have.length(2);
     base = (await freePortRange(3)) - 1;
     writeFileSync(PROGRAM, outputText.replaceAll('7000', String(base)));
-    // tools/packaging runs it as it is.
+    // tools/packaging runs the example unchanged.
     program = await changedProgram(PROGRAM, (_, text) => text);
     killed.length = 0;
     start();

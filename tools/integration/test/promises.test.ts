@@ -14,7 +14,7 @@ const refuse = async (): Promise<void> => {
 const later = (work: () => unknown): Promise<unknown> => Promise.resolve().then(work);
 const ignore = (): void => undefined;
 
-/** By name: the code with which a command fails, and its promises. `use` uses the state. */
+/** The cases by name: the code with which a command fails, and the promises that it creates. `use` uses the state. */
 const CASES: Record<string, readonly [string | undefined, (use: () => unknown) => unknown]> = {
   none: [undefined, ignore],
   resolved: [undefined, () => later(ignore)],

@@ -67,7 +67,7 @@ describe('raftctl app', function () {
     env = { RAFTCTL_ENDPOINTS: Object.values(cluster.members).at(-1)! };
   }
 
-  /** It also checks that no output has a control character or a forged line. */
+  /** Runs raftctl, and checks that no output has a control character or a forged line. */
   async function raftctl(args: readonly string[], input = ''): Promise<Ended> {
     const ended = await new Promise<Ended>((resolve) => {
       const options = { cwd: cluster.folder, env: { ...process.env, ...env } };

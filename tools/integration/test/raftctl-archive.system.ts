@@ -23,7 +23,7 @@ interface Ended {
   readonly err: string;
 }
 
-/** It also checks that no output has a control character. */
+/** Runs raftctl, and checks that no output has a control character. */
 async function raftctl(args: readonly string[], { closesOutput = false } = {}): Promise<Ended> {
   const ended = await new Promise<Ended>((resolve) => {
     const child = execFile(process.execPath, [bin('raftctl'), ...args], (error, out, err) =>

@@ -137,10 +137,10 @@ describe('raftctl app sql', function () {
 
   it('cancels an endless read at its timeout, and for an erasure', async () => {
     await startNodes(1);
-    // An erasure would wait for the open session of the node's own client.
+    // raftctl sends the command, because an erasure would wait for the open session of the node's own client.
     await raftctl(['app', 'command', 'signUp', '"cy"']);
     const endless = 'WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT count(*) FROM n';
-    // Two reads that still ran would leave no room for a third.
+    // If these two reads kept running after their timeout, the node would have no capacity for a third.
     for (const { code, err } of await Promise.all([1, 2].map(() => read(endless, '--timeout', '5s'))))
       expect([code, /deadline|timeout/.test(err), err.includes('may have been applied')], err).to.deep.equal([
         1,

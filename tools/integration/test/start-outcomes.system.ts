@@ -204,7 +204,7 @@ for (const [name, launch, allOptions] of [
       });
     }
 
-    /** The only member of its cluster, so that it changes no store of n1. */
+    /** Starts a peer as the only member of its cluster, so that it changes no store of n1. */
     async function startPeer(cluster: string): Promise<RaftHost> {
       const storage = new MemoryStorage();
       const members = [{ id: 'n2', address: n2, initialStore: (await storage.load()).store }];

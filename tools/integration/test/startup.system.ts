@@ -114,7 +114,7 @@ describe('a command', function () {
     change('dist/program/client.cjs', '.version(FULL_VERSION)', ".version('bundled')");
     expect(await version()).to.equal('bundled');
 
-    // In the compiler's order: the modules, then the build info.
+    // The files change in the compiler's order: the modules, then the build info.
     change('dist/src/program.js', '.version(FULL_VERSION)', ".version('compiled')");
     change('dist/tsconfig.tsbuildinfo', '"version"', '"version" ');
     expect(await version()).to.equal('compiled');

@@ -53,7 +53,7 @@ const QUICK = '/^(?!.*(MiB|large|thousand|steps|step,|however often|same moment|
 describe('the examples of the test kit', () => {
   let folder: string;
   beforeEach(() => {
-    // Beside this test, so that the packages are found from there.
+    // The folder is beside this test, so that programs in it find the packages.
     folder = mkdtempSync(fileURLToPath(new URL('./testkit-readme-', import.meta.url)));
   });
   afterEach(() => {
@@ -65,7 +65,7 @@ describe('the examples of the test kit', () => {
     const { status, stdout, stderr } = spawnSync(process.execPath, [...args, file], {
       cwd: folder,
       encoding: 'utf8',
-      // Otherwise Node's test runner would act as the child of another runner.
+      // With NODE_TEST_CONTEXT set, Node's test runner would act as the child of another runner.
       env: { ...process.env, NODE_TEST_CONTEXT: undefined },
     });
     expect({ status, stderr }, stdout).to.deep.equal({ status: 0, stderr: '' });

@@ -11,7 +11,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { KINDS } from './runbooks/kinds.js';
 
-/** The soak builds the released checkout, and names its program kvs. tools/compatibility covers the other apps. */
+/** The path of kvs in the released checkout, which the soak builds. tools/compatibility covers the other apps. */
 const KVS = process.env['LOL_RELEASED_KVS'];
 const BUILDS = { old: path.join(KVS ?? '', '../../../..'), new: path.join(import.meta.dirname, '../../../..') };
 const SERVERS = { kvs: ['kvs'], 'kvs with shards': ['kvs', '--shards', '4'], lock: ['lock'], 'app with shards': [] };
@@ -23,7 +23,7 @@ const CASES = [
   ['kvs with shards', undefined],
   ['app with shards', undefined],
 ] as const;
-/** The released build composes its host. This one uses `start`, with the id of that cluster. */
+/** A host of an app with shards. The released build composes it. This build uses `start`, with that cluster's id. */
 const SHARD_HOST = `
   import { readFileSync, writeFileSync } from 'node:fs';
   import { ShardHost } from '@lolraft/sharding';

@@ -202,7 +202,7 @@ describe('with other wording of the messages', () => {
         expect(cluster.output).not.to.match(/peer +down|ECONNREFUSED/i);
       });
 
-      // The command takes seconds to bundle.
+      // This test runs for only one scheme, because raftctl takes seconds to bundle.
       if (scheme === 'wss')
         it('lets raftctl repeat a renewal that is complete', async () => {
           const [first] = await Promise.all([run('n1'), run('n2')]);

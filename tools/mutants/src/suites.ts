@@ -25,13 +25,13 @@ export interface SeedKill {
   readonly failed: number;
   /** Seeds that were run. */
   readonly of: number;
-  /** The last seed hung or crashed the simulator, which ended the run. */
+  /** Whether the last seed hung or crashed the simulator, which ended the run. */
   readonly broke: boolean;
 }
 
 /** The run of a killing test or seed without the mutant. */
 export interface Baseline {
-  /** Undefined if it passes, as it must. */
+  /** The failure of the run. Undefined if it passes, as it must. */
   readonly failure?: string | undefined;
   /** How long the test took. Always measured if it has timed out with the mutant. */
   readonly milliseconds?: number | undefined;
@@ -314,7 +314,7 @@ const ATTEMPTS = 3;
 
 const TEST_SOURCE = /\.(test|system)\.ts$/;
 
-/** From the sources, so that the compiled leftover of a deleted test kills nothing. */
+/** Lists a stage's tests from the sources, so that the compiled leftover of a deleted test kills nothing. */
 function testsIn(workspace: Workspace, { project, except, only }: Stage): string[] {
   const folder = path.join(workspace.root, project, 'test');
   if (!existsSync(folder)) throw new Error(`${project} has no compiled tests: build first`);
@@ -327,7 +327,7 @@ function testsIn(workspace: Workspace, { project, except, only }: Stage): string
 /** Randomized tests run last: they kill many mutants, but say little about the cause. */
 const RANDOM = /^(consensus\/explore|kill|fuzz|machine\/(model|sim|cost))\b/;
 
-/** Tests named after the file that was changed first, then those in the same folder. */
+/** Ranks a test for a mutant: tests named after the changed file come first, then those in the same folder. */
 function distance(mutant: Mutant, test: string): number {
   if (RANDOM.test(test)) return 3;
   const source = (mutant.edits[0]?.file ?? '').replace(/^.*?\/src\//, '').replace(/\.ts$/, '');
@@ -420,7 +420,7 @@ export class Tests implements Suite {
   }
 }
 
-/** A seed takes well under a second. */
+/** The simulator counts as hung after this long without output. A seed takes well under a second. */
 const SEED_SILENCE_MS = 60_000;
 
 /**

@@ -64,7 +64,7 @@ export class Workspace {
       symlinkSync(path.join(repo, folder), path.join(this.root, folder));
   }
 
-  /** Whether there was anything compiled to copy. */
+  /** Copies a project, and returns whether there was anything compiled to copy. */
   #copy(project: string): boolean {
     const from = path.join(this.#repo, project);
     if (!existsSync(path.join(from, 'dist'))) return false;

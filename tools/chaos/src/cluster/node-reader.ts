@@ -36,7 +36,7 @@ export class NodeReader {
     return { index, found: kvs[0] };
   }
 
-  /** One page. @throws {RaftError} */
+  /** Reads one page of a key range. @throws {RaftError} */
   async range(
     group: string,
     range: RangeRequest,

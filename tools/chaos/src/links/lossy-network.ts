@@ -16,7 +16,7 @@ import type { Endpoint, Network, Scheme } from './network.js';
 const DELAY = 10;
 const JITTER = 2;
 const LOSS_PERCENT = 1;
-/** It exists only inside the namespaces. Clients have the address 1, on the bridge. */
+/** The subnet exists only inside the namespaces. Clients have the address 1, on the bridge. */
 const SUBNET = '10.77.0';
 const PORT = 7001;
 const PROBES = 10;

@@ -5,7 +5,7 @@ import { defineApp, Table } from 'lolraft';
 
 export interface Cell {
   readonly value: string | null;
-  /** Differs in each run of a command. */
+  /** A value that differs in each run of a command. */
   readonly stamp: string;
 }
 

@@ -4,13 +4,13 @@ import { type ProcessCluster, SQLITE_BINDING } from '@lolraft/tool-process-kit';
 import { defineApp } from 'lolraft';
 import { FIXTURES, ROOT } from '../../src/fixtures.js';
 
-/** The released checkout. The soak builds it, and names its program kvs. */
+/** The path of kvs in the released checkout, which the soak builds. */
 const KVS = process.env['LOL_RELEASED_KVS'];
 export const RELEASED = KVS === undefined ? undefined : path.join(KVS, '../../../..');
 
 export const IDS = ['n1', 'n2', 'n3'];
 
-/** For clients of `fixtures/programs/rolling.mjs`. */
+/** The app definition for clients of `fixtures/programs/rolling.mjs`. */
 export const calls = defineApp({
   name: 'rolling',
   state: () => ({}),
@@ -18,7 +18,7 @@ export const calls = defineApp({
   queries: { count: () => 0 },
 });
 
-/** Installs that program or `file` for the builds `old` and `new`. Returns the command line of a node. */
+/** Installs a fixture program for the builds `old` and `new`. Returns the command line of a node. */
 export function installRolling(cluster: ProcessCluster, kind: string, released: string, file = 'rolling.mjs') {
   for (const [build, root] of Object.entries({ old: released, new: ROOT })) {
     mkdirSync(path.join(cluster.folder, build));

@@ -13,14 +13,14 @@ function fillHeap(each?: () => unknown): void {
   countTo(0, (at) => list.push({ at, text: JSON.stringify({ at, length: list.length }), each: each?.() }));
 }
 
-/** Blocks the node until the file exists. A wait counts only a tenth towards the grace. */
+/** Blocks the node until the file exists. Only a tenth of the time spent waiting counts towards the grace period. */
 function block(file: string): string {
   console.log(`runs ${file}`);
   while (!existsSync(file)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
   return 'released';
 }
 
-/** Its encoding blocks, but only once `isArmed` holds. */
+/** An object whose encoding blocks, but only once `isArmed` holds. */
 function slowToEncode(file: string, isArmed: () => boolean): object {
   const ownKeys = (): string[] => {
     if (isArmed() && !existsSync(file)) block(file);
@@ -45,7 +45,10 @@ const shop = defineApp({
     },
     loopLater: (_, __: undefined, { after }) => after(0, 'loop', 0),
     allocate: () => fillHeap(),
-    /** A heap that fills at once may end the process before its notice has left. So this first waits for the file. */
+    /**
+     * Waits for the file before it fills the heap. A heap that fills at once may end the process before the node has
+     * sent its notice.
+     */
     allocateSlowly(_, file: string) {
       const buffers: Buffer[] = [];
       while (!existsSync(file)) {
@@ -151,10 +154,10 @@ function runSlowSum(db: Database, rows: number): unknown {
   return db.prepare(slowSum(rows)).get();
 }
 
-/** Bytes. It exceeds what a call may take of the services' heap. */
+/** A buffer size in bytes that exceeds what a call may take of the services' heap. */
 const LARGE_BUFFER = 64 * 2 ** 20;
 
-/** It has the default limits. */
+/** An app on SQLite with the default limits. */
 export const reports = defineApp({
   name: 'shop',
   state: sqlite('CREATE TABLE t (v)'),
@@ -162,12 +165,15 @@ export const reports = defineApp({
   queries: {
     count: (db) => db.prepare('SELECT 1 FROM t').all().length,
     sumQuery: runSlowSum,
-    /** Each statement has only one page. */
+    /** Runs many statements in the worker thread at once. The result of each has only one page. */
     manyInWorker: (db, statements: number) =>
       Promise.all(Array.from({ length: statements }, () => db.prepare('SELECT hex(zeroblob(1e5))').allInWorker())).then(
         ({ length }) => length,
       ),
-    /** The program allocates a buffer for each of the first pages. It must be the first use of the thread. */
+    /**
+     * Reads rows in the worker thread, while the program allocates a buffer for each of the first pages. This query
+     * must be the first use of the thread.
+     */
     besideBuffers(db, rows: number) {
       const buffers: Buffer[] = [];
       const allocate = () => buffers.length < 4 && buffers.push(Buffer.alloc(LARGE_BUFFER));

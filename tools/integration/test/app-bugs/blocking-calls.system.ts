@@ -8,7 +8,7 @@ import { runsOf, type Service, underWrites } from './under-writes.js';
 
 const IDS = ['n1', 'n2', 'n3'];
 
-/** The call blocks its node until `refusal` has resolved with the text of its error. */
+/** Checks that a call blocks only one node. It blocks until `refusal` has resolved with the text of its error. */
 async function expectOneNode(
   service: Service,
   name: string,

@@ -34,7 +34,7 @@ describe('a call that keeps its node busy', function () {
   describe('in a statement that cannot be stopped', () => {
     for (const kind of ['command', 'query'])
       it(`blocks one node and ends no process, as a ${kind} that a follower forwards`, async () => {
-        // Well above each limit and the election timeout, and well below the grace.
+        // The sum takes well over each limit and the election timeout, and well under the grace period.
         const rows = rowsFor(2_500);
         await using service = await startService('reports', IDS, { scheme: 'wss' });
         const { cluster, client } = service;

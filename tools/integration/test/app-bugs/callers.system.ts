@@ -22,7 +22,7 @@ describe('the caller of a query that returns a promise', function () {
     cluster.members = { n1: 'ws://127.0.0.1:0' };
     const node = cluster.adopt(await start({ ...cluster.options('n1'), app, sqlite: SQLITE_BINDING }));
     await node.commands.add();
-    // Unlike the node's own client, this gets its result within the microtasks of the query.
+    // Unlike the node's own client, a direct read gets its result within the microtasks of the query.
     const direct = { read: (request: Uint8Array) => node.raft.readAt(request, { level: 'local' }) };
     for (const query of Object.values(new DeclaredClient(app, direct as unknown as RaftClient).queries)) {
       await query();

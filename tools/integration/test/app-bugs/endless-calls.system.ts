@@ -47,7 +47,7 @@ describe('an endless call', function () {
     await until(() => messages.some((each) => each.startsWith('{"id":1')), 'the debugger is attached');
     const paused = commands.pause();
     await until(() => messages.some((each) => each.includes('"Debugger.paused"')), 'the command is paused');
-    // A wait counts a tenth without a debugger, so this would exceed the limit.
+    // Without a debugger, a tenth of a wait counts towards the time limit, so this pause would exceed the limit.
     const pausedAt = Date.now();
     await until(() => Date.now() - pausedAt > 1_500, 'the breakpoint has lasted');
     send(2, 'Debugger.resume');

@@ -6,7 +6,7 @@ export type Service = Awaited<ReturnType<typeof startService<'blocking'> | typeo
 
 export const runsOf = ({ output }: Service, what: string): number => output().split(`runs ${what}\n`).length - 1;
 
-/** No write may fail during `work`, and each counts once. */
+/** Runs `work` under write load, and checks that no write fails and that each is applied once. */
 export async function underWrites(service: Service, work: () => Promise<void>): Promise<void> {
   const { commands, queries } = service.client;
   let [count, isDone] = [await commands.add(), false];

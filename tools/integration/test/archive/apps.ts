@@ -73,6 +73,6 @@ export const APPS = {
         UPDATE version SET number = 2`,
     }),
   ],
-  /** Its second build also ends the log of calls. */
+  /** The second build of this app also ends the log of calls. */
   calls: [asReleased(inMemory), defineApp({ ...inMemory, version: 2, previous: inMemory, migrate: marked })],
 } as const;

@@ -19,7 +19,7 @@ const app = defineApp({
 });
 const sharded = shardApp(app, { add: (key) => key, has: (key) => key });
 
-/** The exit code, and then all output. */
+/** Runs raftctl, and returns its exit code followed by all output. */
 function raftctl(...args: string[]): Promise<string> {
   return new Promise((resolve) => {
     execFile(process.execPath, [bin('raftctl'), ...args], (error, out, err) =>
@@ -28,7 +28,7 @@ function raftctl(...args: string[]): Promise<string> {
   });
 }
 
-/** n1 is down for the last write, and then n2 and n3 are lost. */
+/** Defines the tests of a recovery in which n1 is down for the last write, and then n2 and n3 are lost. */
 export function testRecovery({ hasShards }: { readonly hasShards: boolean }): void {
   const cluster = new LocalCluster();
   const archive = (): FsArchive => new FsArchive(cluster.path('archive'));

@@ -20,7 +20,7 @@ function program(name: string): Promise<string> {
   return programs.get(name)!;
 }
 
-/** As in `error/down/n3`. */
+/** Joins the parts of a problem into a key, such as `error/down/n3`. */
 export const keyOf = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join('/');
 export const distinct = (keys: Iterable<string>): string[] => [...new Set(keys)].sort();
 

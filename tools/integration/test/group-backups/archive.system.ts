@@ -75,7 +75,7 @@ describe('the archive of a cluster with groups', function () {
     const before = String((await write('main', 'point')).index + 1);
     const at = new Date().toISOString();
     await cluster.stop('n1');
-    // The archive learns of this group only after its end.
+    // The node runs without backups here, so the archive learns of the group `brief` only after its deletion.
     await startAll();
     await createWithData('brief');
     await node().deleteGroup('brief');
@@ -241,7 +241,7 @@ describe('the archive of a cluster with groups', function () {
     await expectIncomplete(cluster.path('archive'), /no backup of group young/);
     await succeeds('complete-restore', '--yes');
     expect(await node().createGroup('gone')).to.equal(false);
-    // An ended group of the old cluster is not a lost one of this.
+    // A group that ended in the old cluster does not count as lost in the restored one.
     expect(await succeeds('snapshot', 'save', cluster.path('file'))).not.to.include('gone');
   });
 

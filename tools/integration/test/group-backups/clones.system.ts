@@ -48,7 +48,7 @@ describe('the archive of a cluster with groups, and of its clone', function () {
     await mainIsArchived();
     await cluster.stop('n1');
     cpSync(cluster.path('n1'), cluster.path('clone'), { recursive: true });
-    // Neither sees the other's objects, as in the time before a leader's check.
+    // The original and the clone do not see each other's objects, as in the time before a leader's check.
     copy('archive', 'at-the-copy');
     await startAll(options);
     await live('original');
@@ -82,7 +82,7 @@ describe('the archive of a cluster with groups, and of its clone', function () {
     expect(await restoreAndRead('--before', common)).to.deep.equal(['', 'of anna', 'of bert']);
   });
 
-  // It needs an S3 server at LOL_S3_ENDPOINT.
+  // This test needs an S3 server at LOL_S3_ENDPOINT.
   it('restores each group from a real bucket, and refuses the fork of a clone there', async function () {
     if (S3_ENDPOINT === '') this.skip();
     await using bucket = await bucketArchive();
@@ -100,7 +100,7 @@ describe('the archive of a cluster with groups, and of its clone', function () {
       await Promise.all(['main', ...tenants].map((group) => write(group, `${value} ${group}`)));
       const since = Date.now();
       const isNew = (name: string): boolean => Number.parseInt(path.posix.basename(name), 10) > since;
-      // The first of two may have been read before the write.
+      // Wait for two new backups of each group, because the first may have been read before the write.
       await until(async () => {
         const saved = (await namesIn(archive, 'groups/')).filter((name) => /-\d+$/.test(name) && isNew(name));
         return tenants.every((group) => saved.filter((name) => name.includes(`/${group}/`)).length >= 2);
@@ -124,7 +124,7 @@ describe('the archive of a cluster with groups, and of its clone', function () {
     await loseAllDisks();
     expect(await restoredValues()).to.equal('common');
 
-    // Neither sees the other's objects, as in the time before a leader's check.
+    // The original and the clone do not see each other's objects, as in the time before a leader's check.
     const common = new Set(await namesIn(archive, ''));
     const hidden = new Map<string, Buffer>();
     for (const copy of ['original', 'clone']) {

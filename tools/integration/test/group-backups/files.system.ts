@@ -235,7 +235,7 @@ describe('the backup of a cluster with groups', function () {
     await startAll();
     await write('main', 'alone');
     const file = await save();
-    // The version of the format that 0.4.0 reads.
+    // The file has the version of the format that 0.4.0 reads.
     expect(readFileSync(file)[7]).to.equal(1);
     await loseAllDisks();
     await restore([file], { groups: ['anna'] });

@@ -15,7 +15,7 @@ export const IDS = ['n1', 'n2', 'n3'];
 /** The groups whose app fails to take a snapshot, and those whose serving instance cannot be made. */
 export const [unsavable, unopenable] = [new Set<string>(), new Set<string>()];
 
-/** Its state is the last command. */
+/** An app whose state is the last command. */
 export function register({ group, folder }: { readonly group: string; readonly folder: string }): RaftApp {
   if (unopenable.has(group) && path.basename(folder).startsWith('group-')) throw new Error('not now');
   let state = '';
@@ -38,7 +38,7 @@ export function register({ group, folder }: { readonly group: string; readonly f
   };
 }
 
-/** That of the running test. */
+/** The cluster of the running test. */
 export let cluster: LocalCluster<RaftAppNode>;
 type Options = Partial<RaftAppStartOptions>;
 export const node = (id = 'n1'): RaftAppNode => cluster.nodes.get(id) ?? expect.fail(`${id} does not run`);
@@ -114,7 +114,7 @@ export async function loseAllDisks(): Promise<void> {
   for (const id of ids) rmSync(cluster.path(id), { recursive: true });
 }
 
-/** @returns what `init` has said. */
+/** Restores the cluster with `raftctl init`, and returns the output of that command. */
 export async function restore(from: readonly string[], options: Options = {}): Promise<string> {
   const [said] = await Promise.all([
     succeeds('init', '--from', ...from),

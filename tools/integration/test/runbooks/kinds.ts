@@ -32,7 +32,7 @@ export interface Kind {
 }
 
 export const SHARDS = 4;
-/** One in each shard. */
+/** One key prefix in each shard. */
 export const KEY_PREFIXES = ['1', 'c', 'm', 'x'];
 const keyOf = (n: number): string => `${KEY_PREFIXES[n % KEY_PREFIXES.length] ?? ''}/${n}`;
 
@@ -45,7 +45,7 @@ function openKvs(connection: Connection): Store {
   };
 }
 
-/** The lock service allows 1,024. */
+/** The number of namespaces that the writes use. The lock service allows 1,024. */
 const NAMESPACES = 1_000;
 
 /** Writes quotas, because a restore keeps those and ends all locks. */

@@ -29,7 +29,7 @@ export class Practice {
   nodes: readonly PracticeNode[] = [];
   readonly load = new Load();
   readonly kind: Kind;
-  /** Stands for the operator's computer. */
+  /** The folder that stands for the operator's computer. */
   readonly #folder = mkdtempSync(path.join(tmpdir(), 'lol-days-'));
   readonly #cluster = path.join(this.#folder, 'machines');
   readonly #followed = new Set<string>();
@@ -147,7 +147,7 @@ export class Practice {
     await this.verify();
   }
 
-  /** The others must serve all data without this node, and it must come back. */
+  /** Checks that the other nodes serve all data after this node crashes, and that it comes back. */
   async checkCrashOf(node: PracticeNode): Promise<void> {
     await this.#takeSnapshots(node);
     await this.run(`crash ${node.id}`);
@@ -182,13 +182,13 @@ export class Practice {
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 3 });
   }
 
-  /** So that the node starts again from what the day has left in its state, and not only from its logs. */
+  /** Takes snapshots, so that the node restarts from the state that the day has left, and not only from its logs. */
   async #takeSnapshots(node: PracticeNode): Promise<void> {
     const address = this.address(node);
     for (const group of await this.#groupsOf(node)) {
       await using client = new RaftClient({ ...this.connection(), endpoints: [address], ...(group && { group }) });
       await client.takeSnapshot(address, { timeout: COMPLETE.within }).catch((error: unknown) => {
-        // The service moves replicas by itself.
+        // A replica may be gone, because the service moves replicas by itself.
         if (!(error instanceof RaftError) || !GONE.includes(error.code) || group === undefined) throw error;
       });
     }

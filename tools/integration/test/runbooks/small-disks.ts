@@ -22,7 +22,7 @@ for n in 1 2 3; do settings "n$n" "$n" "KVS_MEMBERS=$members"; start "n$n"; done
 export {RAFTCTL_,KVS_}ENDPOINTS=$(address 1),$(address 2),$(address 3)
 raftctl init
 for n in n1 n2 n3; do ready "$n"; done`;
-/** These nodes have no certificates or tokens. */
+/** The runbook's steps without TLS and token variables, because these nodes have no certificates or tokens. */
 const DELETE_KEYS = stepsOf('full-disk.md', 'Delete keys of kvs')
   .map((step) => scriptOf(step, {}, []).replaceAll(/ KVS_(TLS_CA|TOKEN_FILE)=\S+/g, ''))
   .join('');

@@ -34,7 +34,7 @@ export function revocationScenarios(adapter: TransportUnderTest): void {
       until(() => [...hosts.values()].map((host) => host.group(group)).find(({ isLeader }) => isLeader), 'a leader');
     const storeOfN3 = () => findMember(hosts.get('n1')!.group('main').configuration, N3)?.store;
 
-    /** With an empty storage. */
+    /** Starts or restarts a node with an empty storage. */
     async function start(
       id: string,
       certificate: Certificate,
@@ -65,7 +65,7 @@ export function revocationScenarios(adapter: TransportUnderTest): void {
       return host;
     }
 
-    /** Repeats the change after an election. */
+    /** Adds or removes a member, and repeats the change after an election. */
     async function setMember(group: string, isMember: boolean): Promise<void> {
       const change = isMember
         ? ({ type: 'add', id: N3, address: addressOf('n3'), role: 'learner' } as const)
@@ -119,13 +119,13 @@ export function revocationScenarios(adapter: TransportUnderTest): void {
       const fresh = authority.issue('n3', 1, new Date());
       await until(() => hosts.get('n3')!.group('main').failure?.code === 'REMOVED', 'n3 knows of its removal');
 
-      // As an initial member it dials the others, so its connections are open when its name returns.
+      // As an initial member, n3 dials the others, so its connections are open when it is added again.
       const returned = await start('n3', old, 'new');
       await until(() => returned.group('main').connectedPeers.length === 2, 'n3 is connected');
       await setMember('main', true);
       await refused(/^n[12]: dialling n3 failed: the certificate of n3 is revoked/);
       expect(returned.group('main').status().commitIndex).to.equal(0);
-      // At another port, no dial of a member supersedes its own.
+      // n3 listens on another port, so that no connection dialled by a member supersedes those that n3 dials.
       await start('n3', old, 'new', 0);
       await refused(/^n3: dialling n[12] failed: .*the certificate of n3 is revoked/);
       expect(storeOfN3()).to.equal(undefined);

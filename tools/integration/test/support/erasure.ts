@@ -28,7 +28,7 @@ export function newFolder(): { path: string } & Disposable {
   return { path: made, [Symbol.dispose]: () => rmSync(made, { recursive: true, force: true }) };
 }
 
-/** `remove` returns the text, so that responses have it too. */
+/** An app of notes. `remove` returns the text, so that responses have it too. */
 export const NOTES = defineApp({
   name: 'notes',
   idempotency: { ttl: KEY_TTL },
@@ -78,7 +78,7 @@ export async function checkErasure(state: 'memory' | 'sqlite', storage: 'wal' | 
   const closeAll = () => Promise.all(nodes.map((node) => node.close()));
   const copies = (): string[] => filesWith(folder.path, TEXT);
   try {
-    // Only the leader accepts it, once it has no other change in progress.
+    // Only the leader accepts `tune`, once it has no other change in progress.
     const tune = () => Promise.allSettled(nodes.map(({ raft }) => raft.tune(SHORT_SESSIONS)));
     await until(async () => (await tune()).some(({ status }) => status === 'fulfilled'), 'short sessions');
     await nodes[0].commands.add(['kept', 'public']);

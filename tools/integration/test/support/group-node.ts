@@ -15,7 +15,7 @@ export interface GroupNodeOptions extends Omit<RaftAppStartOptions, 'app'> {
 
 const { blocks, creates = [], deletes = [], ...options } = JSON.parse(process.argv[2] ?? '') as GroupNodeOptions;
 
-/** Its state is the last command. */
+/** An app whose state is the last command. */
 function register({ group, folder }: { readonly group: string; readonly folder: string }): RaftApp {
   if (existsSync(`${blocks}-${group}`) && path.basename(folder).startsWith('group-')) throw new Error('not now');
   let state = '';

@@ -166,7 +166,7 @@ export const exported = async (...args: (string | number)[]): Promise<number[]> 
     .flat()
     .map(Number);
 
-/** Call it in each suite. */
+/** Stops the cluster after each test. Call it in each suite. */
 export function useCluster(): void {
   afterEach(() => cluster[Symbol.asyncDispose]());
 }
@@ -181,7 +181,7 @@ export function itRestoresAnyPoint(kind: 'memory' | 'SQLite'): void {
     await (await deploy(next)).commands.add(5);
     const { index } = (await recentLog('--name', '(migration)')).at(-1)!;
     await stopArchived();
-    // The migration is replayed then.
+    // With only the first backup left, an export or a restore must replay the migration.
     for (const file of backups().slice(1)) rmSync(file);
     expect(await raftctl('archive', 'log', archive()))
       .to.match(new RegExp(`^${index} .* \\(migration\\) double$`, 'm'))

@@ -2,7 +2,7 @@
 import type { Change } from '@lolraft/tool-process-kit';
 
 const OWN = /\/(packages|apps)\/[\w-]+\/dist\/src\//;
-/** Their sentences are those of etcd, SQLite and shells. */
+/** Modules that are not reworded, because their sentences are those of etcd, SQLite and shells. */
 const KEPT = /\/(generated|completion)\/|\/api\/etcd\/|\/app-sqlite\/dist\/src\/sql\//;
 
 const SENTENCE = /(^| )(the|an?|is|are|was|has|have|no|not|cannot|to|of|at|and|or|it|its|for|failed|nearly)[ :,]/;

@@ -78,7 +78,9 @@ export class AppFleet<S> extends Rollout<Build<S>, Node<S>> {
     return { id, process, host, group, user, isReady, replica: replicas[0] as Replica, close: () => node.close() };
   };
 
-  /** It does not wait for readiness, because an unready node must be safe too. */
+  /**
+   * Makes a user's calls at random times. It does not wait for readiness, because an unready node must be safe too.
+   */
   async #load(user: User<S>): Promise<void> {
     const { world } = this;
     for (;;) {

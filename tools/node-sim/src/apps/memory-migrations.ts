@@ -10,7 +10,7 @@ interface DrawOptions {
   readonly earlier: readonly Migration<State>[];
   readonly isRisky: boolean;
   readonly value: Shape;
-  /** Those of the table that this migration may create. */
+  /** The rows of the table that this migration may create. */
   readonly newRows: () => [Key, Row][];
 }
 
@@ -18,7 +18,7 @@ type Choice = Omit<Migration<State>, 'name'>;
 type RowForm = (row: Row, key: Key) => unknown;
 type StateForm = (state: State) => unknown;
 
-/** Only the rows that no migration has unwrapped are sure to have `inner`. */
+/** The label of the migration that unwraps rows. It is drawn only once, because unwrapped rows may lack `inner`. */
 const UNWRAP = '(row) => row.inner';
 
 function ofState(intent: Choice['intent'], forms: Record<string, StateForm>): Choice[] {
