@@ -7,6 +7,7 @@ import { bundle } from './bundle.js';
 
 const filename = fileURLToPath(new URL('../bundle.cjs', import.meta.url));
 const code = await bundle();
-// The file only explains stack traces. Another run may be writing it.
+// The bundle is written only to explain stack traces. It runs from memory, because another run may be writing the
+// file.
 writeFileSync(filename, code);
 compileFunction(code, ['require'], { filename }).call(undefined, createRequire(filename));

@@ -25,7 +25,7 @@ export const SCENARIOS: Readonly<Record<string, { readonly share: number; run(wo
   moves: { share: 1, run: simulateMoves },
   bootstrap: { share: 4, run: simulateBootstrap },
   changes: { share: 20, run: simulateChanges },
-  // These run only with `--scenario`, so that recorded seeds keep their choices.
+  // The scenarios with a share of 0 run only with `--scenario`, so that recorded seeds keep their choices.
   apps: { share: 0, run: simulateApps },
   unapplied: { share: 0, run: simulateUnapplied },
   chores: { share: 0, run: simulateChores },

@@ -9,7 +9,7 @@ export interface Package {
   readonly version: string;
   readonly folder: string;
   readonly dependencies: readonly string[];
-  /** The subpaths of its `exports` that have types, such as `.` and `./client`. */
+  /** The subpaths of the package's `exports` that have types, such as `.` and `./client`. */
   readonly entries: readonly string[];
   /** Path of the main entry's type declarations, if it has any. */
   readonly types: string | undefined;

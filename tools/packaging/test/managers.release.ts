@@ -9,7 +9,7 @@ import { shellBlocks, withGitUrl } from './support/pages.js';
 import { Project } from './support/project.js';
 import { Registry } from './support/registry.js';
 
-/** The soak sets this. Without it, each package manager installs once. */
+/** The soak sets `LOL_ALL_INSTALLS`. Without it, each package manager installs once. */
 const ALL_INSTALLS = process.env.LOL_ALL_INSTALLS !== undefined;
 const PACKAGES = '@lolraft/raft-core @lolraft/transport-ws @lolraft/storage-wal';
 

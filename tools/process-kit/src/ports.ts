@@ -3,9 +3,9 @@ import { connect, createServer, type Server } from 'node:net';
 
 // All ports are below the ephemeral range, so that no outgoing connection takes the port of a stopped node. A peer that
 // dials the node could otherwise connect to itself.
-/** Above the ports that `fetch` refuses, and below those of the compatibility data and of `npm start`. */
+/** The ports to use first: above those that `fetch` refuses, below those of the compatibility data and `npm start`. */
 const PREFERRED = { from: 10_100, to: 14_700 };
-/** For runs that use up the preferred ports. */
+/** The ports for runs that use up the preferred ones. */
 const SPARE = { from: 15_000, to: 32_000 };
 const BLOCK_SIZE = 100;
 

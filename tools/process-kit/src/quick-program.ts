@@ -16,9 +16,9 @@ const EXTERNAL = [
   '@grpc/*',
   'grpc-health-check',
 ];
-/** For CommonJS in an ES module. */
+/** Defines `require`, which bundled CommonJS code needs in an ES module. */
 const REQUIRE = "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);";
-/** Inside node_modules, so that Node can resolve the external packages. */
+/** The folder of the bundles. It is inside node_modules, so that Node can resolve the external packages. */
 const CACHE = fileURLToPath(new URL('../../../../node_modules/.cache/lol/', import.meta.url));
 
 /** Transforms the source of one of this repository's modules, identified by its URL. */

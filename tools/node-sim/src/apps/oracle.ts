@@ -42,13 +42,13 @@ function outcomeOf(work: () => unknown): Outcome {
 }
 
 export class Oracle<S> {
-  /** By name: all that were drawn. */
+  /** All migrations that were drawn, by name. */
   readonly migrations = new Map<string, Migration<S>>();
   /** The names of the migrations that the model has had. */
   readonly applied = new Set<string>();
   /** The names of the migrations that have failed at least once. */
   readonly failed = new Set<string>();
-  /** By the input of a command. */
+  /** The model's outcome of each command, by the command's input. */
   readonly outcomes = new Map<number, string>();
   /** For each state so far: the results of `page`. */
   readonly pages: string[][] = [];
@@ -68,7 +68,7 @@ export class Oracle<S> {
     this.#readPages();
   }
 
-  /** What a restore of the entries before `index` must have. */
+  /** Returns the oracle that a restore of the entries before `index` must match. */
   before(index: number): Oracle<S> {
     const oracle = new Oracle(this.#world, this.#program);
     for (const [name, migration] of this.migrations) oracle.migrations.set(name, migration);
@@ -81,7 +81,9 @@ export class Oracle<S> {
   /** Follows the entries that this replica is the first to apply. */
   attach({ machine }: Replica): void {
     const apply = machine.apply.bind(machine);
-    /** By index. After a violated deferred key, an entry is applied again at once, and that response counts. */
+    /**
+     * Responses by index. After a deferred key violation, an entry is applied again at once, and that response counts.
+     */
     const responses = new Map<number, Uint8Array>();
     machine.apply = (command) => {
       const { index, payload } = command;
@@ -95,7 +97,7 @@ export class Oracle<S> {
     };
   }
 
-  /** @throws {Violation} */
+  /** Compares a value of the cluster with the model's. @throws {Violation} if they differ. */
   compare(what: string, actual = 'nothing', expected = 'nothing'): void {
     if (actual === expected) return;
     let start = 0;
@@ -104,7 +106,7 @@ export class Oracle<S> {
     throw new Violation(`differs from the model: ${what} has ${is}, and the model ${was}${this.#context}`);
   }
 
-  /** @throws {Violation} */
+  /** Compares the dump of a node's state with the model's. @throws {Violation} if they differ. */
   audit(node: string, lines: readonly string[]): void {
     const expected = this.#program.dump(this.#model.state);
     for (let at = 0; at < Math.max(lines.length, expected.length); at++) this.compare(node, lines[at], expected[at]);

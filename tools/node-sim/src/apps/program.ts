@@ -5,11 +5,11 @@ import { SimRandom } from '@lolraft/raft-testkit';
 
 export interface Migration<S> {
   readonly name: string;
-  /** Its form, for messages and counts. */
+  /** The name of the migration's form, for messages and counts. */
   readonly label: string;
-  /** How the user has written it. */
+  /** The migration as the user has written it. */
   readonly form: unknown;
-  /** What the user has meant. Only the model runs it. It throws if the migration must fail on this state. */
+  /** The change that the user intended. Only the model runs it. It throws if the migration must fail on this state. */
   readonly intent: (state: S) => void;
   /** Only for a careless form, which may fail on any state: a form of the same intent that may not. */
   readonly corrected?: unknown;
@@ -24,7 +24,9 @@ export interface Model<S> {
   migrate(migrations: readonly Migration<S>[]): void;
 }
 
-/** It takes all its arguments from `random`, so an input is one number, which each entry keeps. */
+/**
+ * A command or query. It draws all its arguments from `random`, so its input is one number, which each entry keeps.
+ */
 export type Call<S> = (state: S, random: SimRandom) => unknown;
 
 export interface Program<S> {
@@ -36,16 +38,16 @@ export interface Program<S> {
   dump(state: S): string[];
   /** The options `state` and `migrations` of a build. */
   declare(migrations: readonly Migration<S>[]): object;
-  /** @param isRisky whether it is careless, or fails on some states. Otherwise it must succeed on all. */
+  /** @param isRisky whether the migration is careless, or fails on some states. Otherwise it must succeed on all. */
   drawMigration(number: number, earlier: readonly Migration<S>[], isRisky: boolean): Migration<S>;
   newModel(): Model<S>;
 }
 
 export interface Build<S> {
-  /** Whether it runs on 0.4.0, and so logs calls. */
+  /** Whether the build runs on 0.4.0, and so logs calls. */
   readonly isReleased?: boolean;
   readonly version: number;
-  /** Whether it has the same program with the version before as `previous`. */
+  /** Whether the build declares the same program, with the version before, as `previous`. */
   readonly hasPrevious?: boolean;
   readonly migrations: readonly Migration<S>[];
 }

@@ -10,7 +10,7 @@ import { times } from './values.js';
 
 const STEPS = 2;
 const FILLS = 10;
-/** Characters. The last holds all rows of all nodes. */
+/** Sizes of the row cache, in characters. The last holds all rows of all nodes. */
 const ROW_CACHES = [0, 2_000, 20_000, 4_000_000];
 
 type Action = <S>(fleet: AppFleet<S>, id: string) => Promise<void>;
@@ -31,7 +31,7 @@ function release<S>(fleet: AppFleet<S>): Build<S> {
   return fleet.newest;
 }
 
-/** Each gets a member, often the leader. */
+/** Each action gets a member, often the leader. */
 const ACTIONS: Readonly<Record<string, Action>> = {
   fault,
   deploy: (fleet) => fleet.roll(release(fleet)),
@@ -57,7 +57,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     await fleet.audit();
     if (oracle.applied.has(last.name)) {
       fleet.releases.push(build);
-      // It may fail on the data of an earlier point.
+      // The new migration may fail on the data of an earlier point, so restores begin here.
       fleet.restoresFrom = oracle.lastIndex;
     } else if (last.corrected !== undefined && plan.chance(0.5)) {
       const corrected = { name: last.name, label: 'corrected', form: last.corrected, intent: last.intent };

@@ -50,7 +50,7 @@ async function deployUnfit(fleet: Fleet, id: string, build: Build): Promise<void
   if (node.isReady()) throw new Violation(`ready with an unfit build: ${id}`);
 }
 
-/** Each gets a member, often the leader. Before and after it, all members run or are starting. */
+/** Each action gets a member, often the leader. Before and after an action, all members run or are starting. */
 export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Promise<void>>> = {
   fault,
   deploy: (fleet, id) => rollWithFault(fleet, release(fleet), id),
@@ -88,7 +88,7 @@ export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Prom
     machine.stores.disk.heal();
   },
 
-  /** The tasks of the newer build outlast it. */
+  /** A release is rolled back, and the tasks that it has created remain. */
   async rollback(fleet, id) {
     const { newest: old, world } = fleet;
     await fleet.roll(release(fleet), world.random.pick([[id], [...fleet.members]]));
@@ -152,7 +152,7 @@ export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Prom
       const busy = fleet.connect(build);
       const idle = upTo(2).map(() => fleet.connect(build));
       const write = (user: User): Promise<boolean> => user.write({ id: randomUUID(), kind: 'plain' });
-      // They learn the long TTL, and so send no keep-alive in time.
+      // The clients learn the long TTL here, and so send no keep-alive in time for the short one.
       await Promise.all([busy, ...idle].map(write));
       await setTtl(SESSION_TTL);
       const writeLate = async (user: User, position: number): Promise<void> => {
@@ -197,7 +197,7 @@ export const ACTIONS: Readonly<Record<string, (fleet: Fleet, id: string) => Prom
   },
 };
 
-/** No seed draws these, so that the recorded seeds keep their course. `--actions` names them. */
+/** Actions that run only if `--actions` names them. No seed draws them, so that recorded seeds keep their choices. */
 export const REQUESTED_ACTIONS: typeof ACTIONS = {
   starve: starvedCalls,
 

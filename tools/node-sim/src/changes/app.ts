@@ -13,11 +13,11 @@ export interface Build {
    * - `edited`: a program that is not deterministic, and so could replay no call.
    */
   readonly program: 'released' | 'unchanged' | 'moving' | 'edited';
-  /** It has the commands `add0` to `addN`. Each has a timer and an effect with its number. */
+  /** The build has the commands `add0` to `addN`. Each has a timer and an effect with its number. */
   readonly commands: number;
-  /** Its schemas keep the fields `field0` to `fieldN`. */
+  /** The build's schemas keep the fields `field0` to `fieldN`. */
   readonly fields: number;
-  /** Each adds its name to all notes. `failing` then fails. */
+  /** Each migration adds its name to all notes. The migration `failing` then fails. */
   readonly migrations: readonly string[];
 }
 
@@ -43,16 +43,16 @@ export interface Run {
   readonly kind: 'command' | 'timer' | 'query' | 'schema';
   readonly name: string;
   readonly input: Pick<Input, 'id'>;
-  /** That of the row that it has stored. */
+  /** The token of the row that the run has stored. */
   readonly token?: string;
   /** Set if the run repeats this use of the state for ever. */
   readonly loop?: (() => unknown) | undefined;
 }
 
-/** It may block the process. */
+/** Called for each run of a function of the app. The hook may block the process. */
 export type CallHook = (run: Run) => void;
 
-/** Small, so that a migration takes several fragments. */
+/** The entry size limit is small, so that a migration takes several fragments. */
 export const MAX_ENTRY_BYTES = 8_192;
 export const TOKENS = /token-[0-9a-f]{12}/g;
 export const upTo = (last: number): number[] => Array.from({ length: last + 1 }, (_, number) => number);
@@ -134,7 +134,7 @@ function inDatabase({ migrations }: Build): object {
   return { state: migrations.length === 0 ? sqlite(SCHEMA) : sqlite({ schema: SCHEMA, ...named }) };
 }
 
-/** Like most schemas, it drops unknown fields without an error. */
+/** Returns a schema that, like most, drops unknown fields without an error. */
 function schemaOf({ fields }: Build, onRun?: (input: Input) => void): object {
   const known = ['id', 'kind', ...upTo(fields).map((number) => `field${number}`)];
   const validate = (input: object): object => {
@@ -165,7 +165,7 @@ export function appOf(build: Build, inSqlite: boolean, fail: (message: string) =
       store(state, row, input.kind === 'large' && !isDeterministic ? text.padEnd(MAX_ENTRY_BYTES) : text);
       const loop = input.kind === 'throws' && input.id.endsWith('f') ? () => lastRows(state, 1) : undefined;
       onRun?.({ kind, name: `${kind === 'timer' ? kind : 'add'}${number}`, input, token, loop });
-      // The leader holds such a command, while other entries take its slot.
+      // The leader holds a command that creates a promise, while other entries take its slot.
       if (!isDeterministic && /[0-3]$/.test(input.id)) void Promise.resolve();
       if (input.kind === 'plain') return row;
       context.after(200 * variant, `timer${number}`, { id: `timer of ${token}`, kind: 'plain' });

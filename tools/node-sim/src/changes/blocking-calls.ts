@@ -7,14 +7,17 @@ import type { Fleet, Node } from './fleet.js';
 import type { User } from './user.js';
 
 const CALLS = 3;
-/** Milliseconds. They outlast a block and an election, so that a call is retried. */
+/** The timeout of a call, in milliseconds. It outlasts a block and an election, so that the call is retried. */
 const TIMEOUT = 12_000;
-/** The limits are 300 ms, and 1,000 ms for a query. A notice takes at least 500 ms, and an election 1,000 to 2,000. */
+/**
+ * How long a call blocks, in milliseconds. The limits are 300, and 1,000 for a query. A notice takes at least 500, and
+ * an election 1,000 to 2,000.
+ */
 const DURATIONS = [100, 400, 700, 700, 1_400, 2_500, 2_500, 4_000, Infinity];
 /** Milliseconds after which a fault that has begun with this action is over. */
 const FAULTS_END = 13_000;
 
-/** Some calls block their nodes, next to calls of the same functions that do not. It restarts ended processes. */
+/** Makes some calls block their nodes, while other calls of the same functions do not. Restarts ended processes. */
 export async function blockingCalls(fleet: Fleet): Promise<void> {
   const { world, cluster, blocking } = fleet;
   const calmAt = world.now + FAULTS_END;
@@ -36,7 +39,7 @@ export async function blockingCalls(fleet: Fleet): Promise<void> {
     fleet.members.every((id) => cluster.nodes.get(id)?.process.blocked === false),
   );
   isSupervised = false;
-  // The other seeds keep the pace at which the next action follows these calls.
+  // Odd seeds skip the wait and the loop, so that their next action follows these calls at once.
   if (world.options.seed % 2 !== 0) return;
   await world.sleep(Math.max(0, calmAt - world.now));
   await loopWithoutFaults(fleet);

@@ -9,11 +9,13 @@ import type { History } from './history.js';
 /** How the runs of one call block their process. */
 export interface Block {
   readonly kind: Run['kind'];
-  /** `Infinity` never returns. */
+  /** How long a run blocks. With `Infinity`, it never returns. */
   readonly milliseconds: number;
-  /** Sleep counts a tenth for the limit, so a call can outlast the election timeout and pass. */
+  /**
+   * Whether the run sleeps. Sleep counts a tenth for the limit, so a call can outlast the election timeout and pass.
+   */
   readonly waits: boolean;
-  /** Whether its first run waits that long for a processor instead. That must not count against the call. */
+  /** Whether the call's first run waits that long for a processor instead. That must not count against the call. */
   readonly isStarved?: boolean;
   /** Whether the call uses its state all the time, so that its deadline ends it. */
   readonly usesState?: boolean;
@@ -35,7 +37,7 @@ const TOLERANCE = 80;
 
 /** Makes calls block, and checks that no node runs a call about which it has a notice. */
 export class Blocking {
-  /** By the id of a call's input. */
+  /** How each call blocks, by the id of its input. */
   readonly plans = new Map<string, Block>();
   readonly #world: World;
   /** By the function and the hash of the input in a notice: the call, as the app has seen it. */
@@ -45,7 +47,7 @@ export class Blocking {
     this.#world = world;
   }
 
-  /** Call it in the process of a node. Returns the hooks for its notices and for the runs of its app. */
+  /** Returns the hooks for a node's notices and for the runs of its app. Must be called in the node's process. */
   attach(history: History): { readonly onNotice: (payload: Uint8Array) => void; readonly onRun: CallHook } {
     const world = this.#world;
     /** By sender and id: the latest notice. */

@@ -26,7 +26,7 @@ const app = defineApp({
     },
   },
   queries: {
-    /** By write: the number of its rows. */
+    /** The number of rows that each write has stored. */
     marks: (db) =>
       Array.from(
         { length: WRITES },

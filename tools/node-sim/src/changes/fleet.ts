@@ -22,7 +22,7 @@ const ALL_ROWS = encodeMessage(
   { type: 'query', app: 'chain', cluster: 'chain', version: 1, name: 'all' },
   encode(undefined, String),
 );
-/** By situation: a part of its log line. */
+/** A part of the log line that shows each situation. */
 const LOGGED = {
   'waiting task': 'keep it until they have run',
   'failed migration': 'Nothing has changed',
@@ -31,7 +31,7 @@ const LOGGED = {
 };
 
 interface FleetOptions {
-  /** If it is set, the cluster also begins with a log of changes. */
+  /** If a service is set, the cluster also begins with a log of changes. */
   readonly service?: 'sqlite';
   /** Whether the scenario makes replicas differ. */
   readonly hasAlarms?: boolean;
@@ -131,7 +131,7 @@ export class Fleet extends Rollout<Build, Node> {
     };
   };
 
-  /** It does not wait for readiness, because an unready node must be safe too. */
+  /** Sends bursts of calls without waiting for readiness, because an unready node must be safe too. */
   async #load(user: User): Promise<void> {
     const { world } = this;
     for (;;) {

@@ -11,7 +11,7 @@ import { type Row, TOKENS } from './app.js';
  */
 export class History {
   readonly rows: Row[] = [];
-  /** By the id of its input. */
+  /** Each row, by the id of its input. */
   readonly byId = new Map<string, Row>();
   /** The tokens whose effect has run. */
   readonly handled = new Set<string>();
@@ -34,7 +34,7 @@ export class History {
     this.#world = world;
   }
 
-  /** What a restore of the entries before `index` must have. */
+  /** Returns the history that a restore of the entries before `index` must have. */
   before(index: number): History {
     const history = new History(this.#world);
     for (const row of this.rows) {
@@ -87,7 +87,7 @@ export class History {
         this.#world.fail(`uncommitted state: ${what} has ${token}`);
   }
 
-  /** Call it when no task is pending. @throws {Violation} */
+  /** Checks a node's rows against the history. No task may be pending. @throws {Violation} */
   audit(node: string, rows: readonly Row[], failedTasks: number): void {
     if (!isDeepStrictEqual(rows, this.rows))
       throw new Violation(`changed state: ${node} has other rows than were committed`);

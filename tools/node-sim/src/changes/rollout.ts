@@ -18,7 +18,7 @@ export interface Member extends ReadyNode {
   readonly id: string;
   readonly group: RaftGroup;
   readonly replica: Replica;
-  /** Call it in the process of the node. */
+  /** Makes calls through this node. Must be used in the node's process. */
   readonly user: { burst(size: number): Promise<void> };
 }
 
@@ -44,7 +44,7 @@ export abstract class Rollout<B, N extends ReadyNode = Member> {
     return this.releases.at(-1) as B;
   }
 
-  /** Call it for each replica. */
+  /** Updates `endOfCalls` as a replica applies entries. Must be called for each replica. */
   followCalls({ machine }: Replica): void {
     const apply = machine.apply.bind(machine);
     machine.apply = (command) => {
@@ -122,7 +122,10 @@ export async function rollWithFault<B>(fleet: Rollout<B>, build: B, id: string):
   await Promise.all([fleet.roll(build), world.sleep(world.random.between(0, 1_500)).then(() => fault(fleet, id))]);
 }
 
-/** The archive begins with its first backup, and has a gap if the log was compacted before its upload. */
+/**
+ * Picks a restorable point. The archive begins with its first backup, and has a gap if the log was compacted before
+ * its upload.
+ */
 export async function somePoint({ world, restoresFrom }: Rollout<unknown>): Promise<number> {
   type Period = Record<'from' | 'to', { readonly index: number }>;
   type Listing = { readonly clusters: readonly { readonly periods: readonly Period[] }[] };

@@ -6,14 +6,14 @@ import { attempt, WorldProcess } from '../world/world.js';
 /** The original or its clone, with the writes that it has acknowledged. */
 export class Side {
   readonly cluster: Cluster;
-  /** Their ids, in the order of the log. */
+  /** The ids of the acknowledged writes, in the order of the log. */
   readonly written: number[];
-  /** The addresses of the other side, which its configuration may name. */
+  /** The addresses of the other side, which this side's configuration may name. */
   readonly cuts = new Set<string>();
   readonly #service: Service;
   readonly #ids: number[];
 
-  /** @param ids those of all writes, which both sides share. */
+  /** @param ids the ids of all writes. Both sides share the list. */
   constructor(cluster: Cluster, service: Service, ids: number[], written: readonly number[] = []) {
     this.cluster = cluster;
     this.#service = service;

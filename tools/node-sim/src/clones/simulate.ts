@@ -92,7 +92,7 @@ async function compactAlone(side: Side, writes: number): Promise<void> {
   world.count('compacted clone');
 }
 
-/** Both run until they have parted, and then get new leaders. */
+/** Runs both sides until their histories have separated, and then gives them new leaders. */
 async function settle(world: World, sides: readonly Side[], work: () => Promise<unknown>): Promise<void> {
   const histories = (): number => new Set(world.bucket.names('backups/').map((name) => name.split('/')[1])).size;
   await world.sleep(SETTLE_TIME);

@@ -42,7 +42,7 @@ function hasMajority({ members }: MembershipStatus, stores: readonly string[]): 
 class Run {
   readonly world: World;
   readonly cluster: Cluster<RunningNode & { readonly node: Node }>;
-  /** The nodes of the cluster, which `cluster.ids` are only at first. */
+  /** The current nodes of the cluster. They equal `cluster.ids` only at first. */
   ids: readonly string[];
   /** By name: the acknowledged writes, by their positions. */
   readonly histories = new Map<string, Map<number, number>>();

@@ -27,7 +27,7 @@ export class BusyClient {
   readonly #random: SimRandom;
   readonly #holds = new Set<NonNullable<LockCall['hold']>>();
   #hasMadeAllCalls = false;
-  /** Whether all its calls have ended. */
+  /** Whether all calls of this client have ended. */
   isDone = false;
 
   constructor(context: SimContext, id: string) {
@@ -40,7 +40,7 @@ export class BusyClient {
     this.process.input(() => world.spawn(this.#run()));
   }
 
-  /** The grace does not protect the work of a paused process. */
+  /** Pauses the process, and records its holds as ended, because the grace period does not protect paused work. */
   pause(time: number): void {
     for (const hold of this.#holds) hold.to = Math.min(hold.to, this.#context.cluster.world.now);
     this.process.block(time);
@@ -91,7 +91,7 @@ export class BusyClient {
     return call;
   }
 
-  /** Each term counts as a call. */
+  /** Campaigns for leadership, and records each period as the leader as one call. */
   async #lead(): Promise<void> {
     const record = (): LockCall => this.#record(ELECTION, ALONE, { mayFail: false, isOrdered: false });
     let first: LockCall | undefined = record();

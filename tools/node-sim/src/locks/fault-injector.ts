@@ -26,7 +26,7 @@ export class FaultInjector {
   readonly #random: SimRandom;
   /** Nodes that will be made leader once they have installed a snapshot. */
   readonly #nextLeaders = new Set<Machine>();
-  /** That of the scenario, in which all faults begin. */
+  /** The scenario's process, in which all faults begin. */
   readonly #process = processAs(Process);
   #isOver = false;
 

@@ -13,7 +13,7 @@ interface Requests {
 interface Place extends Share {
   readonly session: SessionId;
   readonly requests: Set<number>;
-  /** 0 while it waits. */
+  /** The fencing token, or 0 while the request waits. */
   token: number;
 }
 
@@ -46,7 +46,7 @@ export class LockQueue {
     return this.#placesOf(session).find((place) => requests.some((request) => place.requests.has(request)));
   }
 
-  /** Call it for a request that was granted or queued, before the events of its command. */
+  /** Records a request that was granted or queued. Must be called before the events of its command. */
   enter({ type, session, request, want }: AnyAcquire): void {
     if (this.#find({ session, requests: [request] }) !== undefined) return;
     const [shared] = type === 'acquire' && want.kind !== 'semaphore' ? this.#placesOf(session) : [];

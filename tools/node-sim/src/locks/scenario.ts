@@ -4,11 +4,11 @@ import type { ClockSettings, NetworkSettings, SimRandom } from '@lolraft/raft-te
 export interface FaultWeights {
   readonly crash: number;
   readonly pause: number;
-  /** Cut off from the other nodes, not from clients. */
+  /** A node is cut off from the other nodes, but not from clients. */
   readonly cut: number;
   readonly cutOneWay: number;
   readonly transfer: number;
-  /** Left behind until it needs a snapshot, and then made the leader. */
+  /** A node is left behind until it needs a snapshot, and is then made the leader. */
   readonly lag: number;
   readonly clock: number;
   readonly clientPause: number;

@@ -53,7 +53,7 @@ class LockRun implements FaultTarget {
   readonly ghost: KeepAliveInjector;
   /** By node: the app of its latest process. */
   readonly #apps = new Map<string, LockApp>();
-  /** Gets no command but the upgrade, which is all that may be left at the end. */
+  /** An app that gets no command but the upgrade. Its state is all that may be left at the end. */
   readonly #empty = new LockApp();
   readonly #registers = new Map<string, FencedRegister>();
   readonly #faults: FaultInjector;

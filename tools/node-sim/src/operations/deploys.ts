@@ -6,7 +6,7 @@ import { isArchived } from '../world/runbooks.js';
 import { attempt, HOUR } from '../world/world.js';
 import type { Action, Production } from './production.js';
 
-/** Afterwards, no replica applies the present entries again. Only a restore does. */
+/** Compacts the logs, so that no replica applies the present entries again. Only a restore does. */
 async function compact(production: Production): Promise<void> {
   await production.settle();
   await insist(production.cluster, 'compact', '--no-erase');

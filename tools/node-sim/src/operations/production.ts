@@ -37,7 +37,7 @@ export class Production {
     return await process.run(() => use(this.service.connect(target))).finally(() => process.kill());
   }
 
-  /** Returns whether it was acknowledged. */
+  /** Makes one write, and returns whether it was acknowledged. */
   async write(client: Client, id = this.writes.begin()): Promise<boolean> {
     const value = await attempt(client.write(id)).catch((error: unknown) => {
       if (!(error instanceof LockError)) throw error;
@@ -138,5 +138,5 @@ export class Production {
   }
 }
 
-/** Gets a member that runs. Afterwards all members run, or are starting. */
+/** An action gets a member that runs. Afterwards all members run, or are starting. */
 export type Action = (production: Production, id: string) => Promise<void>;

@@ -12,7 +12,7 @@ import { POLL_INTERVAL } from './clocks.js';
 import { ELECTION_TIMEOUT, hasStopped, type Node, Replicas, statusOf } from './cluster.js';
 import { CALL, type Run } from './run.js';
 
-/** Milliseconds. The smallest still count as right. */
+/** Clock offsets, in milliseconds. A clock with the smallest ones still counts as right. */
 const SKEWS = [-7_200_000, -10_000, -500, 500, 5_000, 7_200_000];
 
 /** The release, or a build of it with changed code. */
@@ -89,7 +89,7 @@ async function saveBackup({ group }: Node): Promise<Uint8Array[]> {
   return pieces;
 }
 
-/** A snapshot may wait until a majority is back. */
+/** Waits for a call for one election timeout at most, because a snapshot may wait until a majority is back. */
 function briefly<T>({ clock }: Run, { process }: Node, call: () => Promise<T>): Promise<T | undefined> {
   return Promise.race([attempt(process.run(call)), waitFor(clock, ELECTION_TIMEOUT).then(() => undefined)]);
 }

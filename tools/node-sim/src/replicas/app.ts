@@ -7,9 +7,9 @@ import { type Database, sqlite } from '@lolraft/app-sqlite';
 /** The code that a node runs. */
 export interface Build {
   readonly version: 1 | 2;
-  /** Without it, the build logs calls, as on 0.4.0. */
+  /** Whether the build ends the log of calls. Otherwise it logs calls, as on 0.4.0. */
   readonly endsCalls?: boolean;
-  /** Has another initial value, and a command that nobody calls. */
+  /** Whether the build has another initial value, and a command that is never called. */
   readonly isExtended?: boolean;
   /** `fails` stands for an overflow of the stack, and in SQLite names a column that does not exist. */
   readonly mistake?: 'price' | 'fails' | 'random' | undefined;
@@ -20,7 +20,7 @@ export type Row = [id: number, price: number, booked: number, fired: number];
 interface Memory {
   rows: Table<number, Row>;
   spare: number;
-  /** Grows until the fields are split. */
+  /** A set that grows until the fields of the state are split. */
   seen: Set<number>;
 }
 export type Input = Partial<Record<string, number>>;
@@ -98,7 +98,7 @@ export function appOf(build: Build, inSqlite: boolean, probes: Probes): Declared
     input: { expire: schemaWith(field) },
     effects: Object.fromEntries(['mail', ...ORDERED].map((name) => [name, schemaWith(field)])),
     commands: {
-      // It returns nothing, so only the digest of the state or of the rows shows another price.
+      // This command returns nothing, so only the digest of the state or of the rows shows another price.
       book(state: Memory | Database, { id = 0, delay }: Input, { after, emit }: Context): void {
         const earlier = rowsOf(state).map(([each]) => each);
         add(

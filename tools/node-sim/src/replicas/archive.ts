@@ -41,7 +41,7 @@ export async function checkDisputedArchive(run: Run): Promise<void> {
   if (cluster.ledger.disputedAt === undefined || !run.isHealthy || run.hasRestored) return;
   await run.endCalls();
   await world.sleep(5_000);
-  // `run.prices` has only random ones, and bit flips cause a dispute without any.
+  // `run.prices` has only the random prices, and bit flips cause a dispute without any.
   const prices = new Set([...run.prices, ...run.members.flatMap((node) => rowsOf(node).map(([, price]) => price))]);
   for (const [id, price] of (await archivedRows(run, true)) ?? [])
     if (!prices.has(price)) throw new Violation(`changed write: the restore has invented the price of booking ${id}`);

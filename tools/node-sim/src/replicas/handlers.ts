@@ -6,7 +6,7 @@ import type { Clocks, ClocksDeps } from './clocks.js';
 import type { Node } from './cluster.js';
 
 const OPTIONS = { attempts: Infinity, drainTimeout: 600 };
-/** Milliseconds. Only the last is longer than the drain of a stop or a transfer. */
+/** How long a handler runs, in milliseconds. Only the last is longer than the drain of a stop or a transfer. */
 const DURATIONS = [1, 1, 20, 20, 100, 100, 300, 1_000];
 
 interface HandlersDeps extends ClocksDeps {
@@ -39,7 +39,7 @@ export class Handlers {
   /** By booking: the inputs with which its timer has emitted the mail. A migration after a restore changes that. */
   readonly #inputs = new Map<number, Set<string>>();
   readonly stopping = new WeakSet<Node>();
-  /** The next ordered effect throws it. */
+  /** The error that the next ordered effect throws. */
   nextError: PermanentError | RetryAfterError | undefined;
   /** Whether an operator has ended the waits for retries. */
   hasRetried = false;
@@ -79,7 +79,7 @@ export class Handlers {
       if (each.node === node && each.term === term) this.history.ended.set(each.key, `the handover of ${node.id}`);
   }
 
-  /** Call before the request, whose response may be lost. */
+  /** Records that an effect may be dropped. Must be called before the request, whose response may be lost. */
   mayDrop(name: string, input: unknown): void {
     this.#dropped.add(`${name} ${bookingOf(input)}`);
   }

@@ -71,7 +71,7 @@ export class Run implements Surroundings {
     this.world.log(line);
   }
 
-  /** After a dispute, two nodes often agree by chance. */
+  /** Draws a random price. After a dispute there are only two prices, so that two nodes often agree by chance. */
   noise(): number {
     const price = this.random.int(this.cluster.ledger.disputedAt === undefined ? 1e9 : 2);
     this.prices.add(price);
@@ -132,7 +132,7 @@ export class Run implements Surroundings {
         const { term, role } = group.consensusState;
         if (role !== 'leader') return false;
         const { index } = await group.write(command, options);
-        // Some responses are lost. That of a forwarded command is not from this node.
+        // Some responses are lost. The response to a forwarded command is not from this node.
         if (this.random.int(8) === 0 || group.failure !== undefined || group.consensusState.term !== term) return false;
         const price = rowsOf(leader).find(([each]) => each === id)?.[1];
         cluster.ledger.results.push({ id, price, index, term });
@@ -160,7 +160,7 @@ export class Run implements Surroundings {
   async check(): Promise<void> {
     for (const { id, group, build } of this.cluster.running) {
       if (group.failure === undefined || group.failure.code === 'REMOVED') continue;
-      // A rollback may come too late.
+      // A node with an older build may fail, because a rollback may come too late.
       if (build.version >= this.release.version) throw new Violation(`failed node: ${id}: ${group.failure.message}`);
       await this.cluster.restart(id, this.release);
     }

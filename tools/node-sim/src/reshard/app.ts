@@ -5,21 +5,21 @@ import { shardApp } from '@lolraft/sharding/declared';
 
 /** The forms of the named migration `addTags`. Each gives every key a random tag, and is not idempotent. */
 export interface Migration {
-  /** It throws for this key. */
+  /** The key for which the migration throws. */
   readonly failsFor?: string;
-  /** It also gives each key a row in the table `notes`, which the other forms do not create. */
+  /** Whether the migration also gives each key a row in the table `notes`, which the other forms do not create. */
   readonly hasNotes?: true;
-  /** It doubles the padding of each key. */
+  /** Whether the migration doubles the padding of each key. */
   readonly doublesPadding?: true;
 }
 
 /** The code that a host runs. */
 export interface Build {
-  /** Whether it runs on 0.4.0, and so logs calls. */
+  /** Whether the build runs on 0.4.0, and so logs calls. */
   readonly isReleased: boolean;
   /** Version 2 has `migrateRows`. */
   readonly version: 1 | 2;
-  /** Whether its tokens come from the system's clock and random numbers. */
+  /** Whether the build's tokens come from the system's clock and random numbers. */
   readonly isRandom: boolean;
   readonly migration?: Migration | undefined;
 }
@@ -43,7 +43,7 @@ export interface Reading extends Summary {
   readonly rows: readonly Row[];
   readonly tag: number | undefined;
   readonly note: number | undefined;
-  /** Characters. */
+  /** The length of the key's padding, in characters. */
   readonly padding: number;
 }
 

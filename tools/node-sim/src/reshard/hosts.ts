@@ -16,7 +16,7 @@ import { appOf, type Build, type Reading, type Write } from './app.js';
 const RELEASED_FORMAT = 4;
 
 export interface Host extends ReadyNode {
-  /** Those of the groups that run on it. */
+  /** The replicas of the groups that run on this host. */
   readonly replicas: () => Replica[];
 }
 
@@ -77,7 +77,7 @@ export class Hosts extends Rollout<Build, Host> {
     return new Owners((message) => this.world.fail(message));
   }
 
-  /** It keeps the first build, as a client that nobody deploys. */
+  /** Connects a client that keeps the first build, like one that is never redeployed. */
   #connect(): Calls {
     const { world, cluster, releases } = this;
     const app = appOf(releases[0] as Build, (message) => world.fail(message));

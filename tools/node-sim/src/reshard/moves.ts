@@ -17,9 +17,9 @@ export interface Service {
 }
 
 export interface MoveOptions {
-  /** It merges if a shard begins at this key, and otherwise splits. Default: a random one. */
+  /** The move merges if a shard begins at this key, and otherwise splits. Default: a random key. */
   readonly at?: string | undefined;
-  /** What happens meanwhile. */
+  /** What happens during the move. */
   readonly event?: (() => Promise<unknown>) | undefined;
   /** Whether the move stops for a while at its first piece, as if it had much to copy. The event begins then. */
   readonly stalls?: boolean | undefined;

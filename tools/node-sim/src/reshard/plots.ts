@@ -8,7 +8,7 @@ import type { Host } from './hosts.js';
 import { CALM, kill, move, type Service, settledMap } from './moves.js';
 import { KEYS } from './users.js';
 
-/** Characters. A key can have this once, and not twice. */
+/** The length of a padding, in characters. The size limit of a key allows this length, but not twice as much. */
 const PADDING = 600_000;
 
 function release({ hosts }: Service, changes: Partial<Build>): Build {
@@ -218,7 +218,7 @@ function awaitEndOfWarning({ hosts: { world, cluster } }: Service): Promise<void
   );
 }
 
-/** Call it without load. */
+/** Waits until the replicas of each shard have equal digests. No load may run meanwhile. */
 export function awaitEqualReplicas({ hosts }: Service): Promise<void> {
   const areEqual = (replicas: Replica[]): boolean => new Set(replicas.map(({ machine }) => machine.digest)).size === 1;
   return hosts.untilEachShard('the replicas of each shard are equal', areEqual);

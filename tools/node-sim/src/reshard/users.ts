@@ -11,7 +11,7 @@ const TIMEOUT = 5_000;
 interface Acknowledged {
   readonly write: Write;
   readonly idempotencyKey: string | undefined;
-  /** Undefined if replicas may have given other ones. */
+  /** The token in the write's response. Undefined if replicas may have produced different tokens. */
   readonly token: string | undefined;
 }
 
@@ -32,7 +32,7 @@ export class Users {
     this.#hosts = hosts;
   }
 
-  /** Returns whether it was acknowledged. */
+  /** Writes to a key, and returns whether the write was acknowledged. */
   async write(key: string): Promise<boolean> {
     const { world, client, mayDiffer } = this.#hosts;
     const { random } = world;
@@ -46,7 +46,7 @@ export class Users {
     return true;
   }
 
-  /** Undefined if the call has failed. @throws {Violation} */
+  /** Reads a key, and checks the result. Returns undefined if the call has failed. @throws {Violation} */
   async read(key: string): Promise<Reading | undefined> {
     const { writes, migrated } = this.now();
     const reading = await attempt(this.#hosts.client.queries.read({ key }, { timeout: TIMEOUT }));
@@ -82,7 +82,7 @@ export class Users {
     );
   }
 
-  /** Calls those keys while the work runs. @param pause the most milliseconds between two calls. */
+  /** Calls `keys` while the work runs. @param pause the most milliseconds between two calls. */
   async during<T>(work: Promise<T>, pause: number, keys = KEYS): Promise<T> {
     const { world } = this.#hosts;
     const { random } = world;
@@ -104,18 +104,18 @@ export class Users {
     return (await Promise.all([ended, load()]))[0];
   }
 
-  /** A backup that begins now must have this. */
+  /** Returns what callers know now. A backup that begins now must have all of it. */
   now(): Knowledge {
     const { writes, migrated } = this.#known;
     return { writes: [...writes], migrated: new Map(migrated) };
   }
 
-  /** Call it after a restore. */
+  /** Resets what callers know to an earlier moment, after a restore. */
   returnTo(known: Knowledge): void {
     this.#known = known;
   }
 
-  /** Call it once all hosts run the newest release, and are ready. @throws {Violation} */
+  /** Checks the final state. All hosts must run the newest release, and be ready. @throws {Violation} */
   async audit(): Promise<void> {
     const { world, client, newest } = this.#hosts;
     await world.until('the tasks end', async () => {

@@ -5,12 +5,12 @@ import { type Database, sqlite } from '@lolraft/app-sqlite';
 
 /** The code that a node runs. */
 export interface BankBuild {
-  /** Whether it begins a log of calls, and keeps it, as 0.4.0 does. */
+  /** Whether the build begins a log of calls, and keeps it, as 0.4.0 does. */
   readonly logsCalls?: boolean;
   readonly version: 1 | 2;
-  /** Whether it has a named migration. */
+  /** Whether the build has a named migration. */
   readonly isMigrated?: boolean;
-  /** A hot fix changes it without a new version. */
+  /** A hot fix changes the fee without a new version. */
   readonly fee: number;
   /** The migration to version 2 throws for this account. */
   readonly failsFor?: string | undefined;
@@ -98,7 +98,7 @@ export function bankApp(build: BankBuild, inSqlite: boolean, onTimer?: () => voi
         for (const id of account.open.splice(0)) emit('charge', { account: account.name, id });
         after(BILL_INTERVAL, 'bill', input);
       }),
-      // In a log of calls, this is a mistake on which all replicas agree, until the deadline.
+      // In a log of calls, reading the system's date is a mistake on which all replicas agree until the deadline.
       bid: change((account, { deadline }: { account: string; deadline: number }) => {
         if (Date.now() > deadline) throw new RangeError('the auction has ended');
         return ++account.bids;

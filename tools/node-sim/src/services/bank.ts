@@ -28,11 +28,11 @@ function sharded(app: DeclaredApp): ReturnType<typeof shardApp<DeclaredApp>> {
 export class Bank implements Service {
   readonly hasShards: boolean;
   readonly inSqlite: boolean;
-  /** For the next starts. */
+  /** The build with which nodes start from now on. */
   build: BankBuild = { version: 1, fee: 0 };
   mayDiffer = false;
   readonly #world: World;
-  /** With its timers, a cluster is never idle. */
+  /** Whether some orders start the chain of billing timers. With these timers, a cluster is never idle. */
   readonly #bills: boolean;
   /** By key: the input of an effect, in all clusters. */
   readonly #effects = new Map<string, string>();

@@ -6,7 +6,7 @@ export type Contents = ReadonlyMap<number, string>;
 export interface Client {
   /** Makes the write with this id, and returns its value. */
   write(id: number): Promise<string>;
-  /** @param ids all that were ever written. */
+  /** @param ids the ids of all writes that were ever made. */
   read(ids: readonly number[]): Promise<Contents>;
   /** Checks what holds once the writes and the faults have ended. @throws {Violation} */
   audit?(): Promise<void>;
@@ -21,7 +21,7 @@ export interface Service {
   /** Whether the running code may give other results for archived entries than they had. */
   readonly mayDiffer: boolean;
   readonly launch: Launch;
-  /** The client belongs to the calling process. */
+  /** Creates a client that belongs to the calling process. */
   connect(target: ClientTarget): Client;
 }
 

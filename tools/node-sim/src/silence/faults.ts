@@ -28,7 +28,7 @@ async function firstStart(run: Run): Promise<void> {
     world.bucket.fault = undefined;
   } else {
     world.bucket.fault = undefined;
-    // By default, nothing begins without the command.
+    // By default, no cluster begins without `raftctl init`.
     await world.sleep(10_000);
     lineage.allowCluster();
     await insist(cluster, 'init');

@@ -8,7 +8,10 @@ import { Lineage } from './lineage.js';
 
 export const SKIP_ARCHIVE = '--skip-unreadable-archive';
 
-/** Milliseconds. Longer than ten election timeouts, and than a node waits for a response of its archive. */
+/**
+ * How long members stay silent, in milliseconds. It is longer than ten election timeouts, and than a node waits for a
+ * response of its archive.
+ */
 const SILENCE = 25_000;
 
 /** One cluster whose members may be empty or silent, and the steps that the faults have in common. */

@@ -1,4 +1,5 @@
-// The bundle puts these in the place of the adapters with the same names. Each belongs to the process that creates it.
+// The bundle replaces the product's adapters with these of the same names. Each belongs to the process that creates
+// it.
 import { mkdirSync } from 'node:fs';
 import {
   AbortedError,
@@ -30,7 +31,7 @@ export async function openStorage(): Promise<RaftStorage> {
   return new SimStorage(process.kernel, process.machine.stores.disk, process);
 }
 
-/** Called with `new`. */
+/** Replaces the class of this name, so the product calls it with `new`. */
 export function FsSnapshots(): SnapshotStore {
   const process = processAs(NodeProcess);
   return process.machine.stores.snapshots.open(process);
@@ -78,7 +79,7 @@ export class WsClientTransport implements ClientTransport {
 }
 
 export class WsTransport extends ServingTransport {
-  /** The simulated thread has its own sender. */
+  /** Gives the watchdog's thread only the target of a call, because the simulated thread has its own sender. */
   readonly threadCaller: ThreadCaller = (address, method) => ({
     address,
     source: '',

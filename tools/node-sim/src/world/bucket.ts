@@ -11,20 +11,20 @@ type Request = 'put' | 'get' | 'list' | 'delete';
 
 interface StoredObject {
   readonly bytes: Buffer;
-  /** The cluster that has stored it. */
+  /** The cluster that has stored the object. */
   readonly owner: string;
 }
 
 /** The objects of the archive that all clusters of a seed share. */
 export class Bucket {
-  /** In the order of their creation. */
+  /** The stored objects, in the order of their creation. */
   readonly objects = new Map<string, StoredObject>();
   fault: (typeof BUCKET_FAULTS)[number] | undefined;
   /** Whether a fault has failed a request, or a cluster was lost before it could record its history. */
   mayLackRecords = false;
   /** A cluster and its clone both count as the owner of this history. */
   clonedHistory: string | undefined;
-  /** The names of the objects that both have in common. */
+  /** The names of the objects that a cluster and its clone have in common. */
   beforeClone: ReadonlySet<string> = new Set();
   deletes = 0;
   backups = 0;

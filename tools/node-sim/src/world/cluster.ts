@@ -5,7 +5,7 @@ import { Machine, NodeProcess } from './machine.js';
 import { Staging } from './staging.js';
 import type { World } from './world.js';
 
-/** The machines of a cluster, unless it lists more members. */
+/** The number of machines of a cluster, unless it lists more members. */
 export const MAX_NODES = 5;
 
 /** The options that all members share. Times are in milliseconds. */
@@ -15,7 +15,9 @@ export interface ClusterSettings {
   readonly size: number;
   /** Undefined leaves the option out. That means `manual`, because no simulated address is on loopback. */
   readonly bootstrap: 'auto' | 'manual' | undefined;
-  /** Part of the addresses. With the same one, the automatic bootstrap derives the same id. Default: a new one. */
+  /**
+   * A part of the addresses. With the same domain, the automatic bootstrap derives the same id. Default: a new one.
+   */
   readonly domain?: string | undefined;
   readonly network?: Partial<NetworkSettings> | undefined;
   readonly clusterId?: string | undefined;
@@ -30,7 +32,7 @@ export interface ClusterSettings {
         readonly restoreIfEmpty?: boolean;
       }
     | undefined;
-  /** A file, or a point in the archive. */
+  /** What to restore: a file, or a point in the archive. */
   readonly restore?: string | RestorePoint | undefined;
 }
 
@@ -61,7 +63,7 @@ export type Launch<N extends RunningNode = RunningNode> = (settings: NodeSetting
 /** The machines of one cluster, and their network. A restore makes a new one. */
 export class Cluster<N extends RunningNode = RunningNode> {
   readonly world: World;
-  /** Unique in the seed, unlike the name. */
+  /** Identifies the cluster. Unlike the name, the label is unique in the seed. */
   readonly label: string;
   readonly network: SimNetwork;
   readonly machines: readonly Machine[];
@@ -69,10 +71,10 @@ export class Cluster<N extends RunningNode = RunningNode> {
   readonly nodes = new Map<string, N>();
   /** The nodes that start with the option `join`. */
   readonly joining = new Set<string>();
-  /** What its nodes have logged, and what `raftctl init` has noted. */
+  /** What the cluster's nodes have logged, and what `raftctl init` has noted. */
   readonly lines: string[] = [];
   readonly staging: Staging;
-  /** For the next starts. */
+  /** The settings with which nodes start from now on. */
   settings: ClusterSettings;
   readonly #launch: Launch<N>;
 
@@ -145,7 +147,7 @@ export class Cluster<N extends RunningNode = RunningNode> {
     }
   }
 
-  /** Starts those that do not run. It does not wait, because they may wait for a cluster. */
+  /** Starts the nodes that do not run. It does not wait, because they may wait for a cluster. */
   boot(ids = this.ids): void {
     for (const id of ids) this.world.spawn(this.start(id));
   }

@@ -7,7 +7,7 @@ import { S3Archive } from './adapters.js';
 import { ARCHIVE_URL } from './bucket.js';
 import type { NodeSettings, RunningNode } from './cluster.js';
 
-/** Slow, because heartbeats are much of the cost of a seed. */
+/** The timing of consensus is slow, because heartbeats are much of the cost of a seed. */
 const CONSENSUS = { heartbeatInterval: 300, electionTimeoutMin: 1_000, electionTimeoutMax: 2_000 };
 
 function compactionOf({ process: { world } }: NodeSettings): { entries: number; trailingEntries: number } {

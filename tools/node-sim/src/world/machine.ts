@@ -9,20 +9,20 @@ import { type World, WorldProcess } from './world.js';
 export class Machine {
   readonly world: World;
   readonly network: SimNetwork;
-  /** Who stores its objects in the archive. */
+  /** The owner that the archive records for this machine's objects. */
   readonly owner: string;
-  /** Its position in the network. */
+  /** The machine's position in the network. */
   readonly index: number;
   readonly id: string;
   readonly address: string;
   readonly folder: string;
-  /** The addresses that it cannot reach. */
+  /** The addresses that the machine cannot reach. */
   readonly cuts = new Set<string>();
   /** `bucket` has the contents of `snapshots`. */
   stores: { readonly disk: SimDisk; readonly snapshots: SimSnapshotStorage; readonly bucket: MemorySnapshotBucket };
-  /** Milliseconds by which its date is ahead. */
+  /** Milliseconds by which the machine's date is ahead. */
   skew = 0;
-  /** Of its next processes. */
+  /** The timing of the machine's next processes. */
   timing = EXACT_TIMING;
   process: NodeProcess | undefined;
 
@@ -65,7 +65,7 @@ export class Machine {
 /** One run of a node. Its end is a power loss, which may lose the writes in flight. */
 export class NodeProcess extends WorldProcess {
   readonly machine: Machine;
-  /** What it has logged. */
+  /** The lines that the process has logged. */
   readonly lines: string[] = [];
   /** The kernel's time at which the last blocking call returns. */
   busyUntil = 0;

@@ -20,7 +20,7 @@ export function probeWatchdog(Base: typeof Watchdog): typeof Watchdog {
     const known = watchdogs.get(runtime());
     if (known !== undefined) return known;
     const watchdog = Reflect.construct(Base, []) as Watchdog;
-    // Its listener would keep the seed in memory.
+    // The watchdog's exit listener would keep the seed in memory.
     process.off('exit', process.listeners('exit').at(-1) as () => void);
     watchdogs.set(runtime(), watchdog);
     return watchdog;

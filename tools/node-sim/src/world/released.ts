@@ -16,7 +16,7 @@ RaftHost.start = (options, build) => {
   return startHost({ ...options, cluster: { ...options.cluster, initialVersion } }, imitation.build ?? build);
 };
 
-/** Call it in the process of a node, before its start. */
+/** Makes a node imitate 0.4.0. Must be called in the node's process, before its start. */
 export function runAsReleased(initialVersion = RELEASED.max): void {
   imitations.set(runtime(), { initialVersion, build: RELEASED });
 }

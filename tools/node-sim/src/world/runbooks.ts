@@ -6,9 +6,9 @@ import { Cluster, type ClusterSettings, type Launch, type RestorePoint, type Run
 import { insist, raftctl, type Status, statusOf, type Target } from './raftctl.js';
 import { MINUTE, Violation, type World } from './world.js';
 
-/** Longer than any notice lasts, and than any pause before a retry. */
+/** The time that `followAdvice` skips. It is longer than any notice lasts, and than any pause before a retry. */
 const NOTICE_TIME = 16 * MINUTE;
-/** The other rounds pass in real steps, because a skip itself makes the backups of shards overdue. */
+/** The rounds of `followAdvice` that may skip time. Not all do, because a skip makes the backups of shards overdue. */
 const SKIP_ROUNDS: readonly number[] = [2, 5, 8];
 
 export async function create(cluster: Cluster): Promise<void> {
@@ -127,7 +127,7 @@ function flagsOf({ cluster, at, before, acceptDifferences, migrate }: RestorePoi
   ];
 }
 
-/** Returns the refusal, if any. */
+/** Attempts a restore, and returns the refusal, if any. */
 export async function tryRestore(
   cluster: Cluster,
   method: RestoreMethod,
@@ -168,7 +168,7 @@ export interface DrillPlan<N extends RunningNode>
   readonly runsWork: boolean;
 }
 
-/** Restores the archive of a running cluster on one other machine. The caller destroys that. */
+/** Restores the archive of a running cluster on one other machine. The caller destroys the copy. */
 export function drill<N extends RunningNode>(source: Cluster, plan: DrillPlan<N>): Promise<Restored<N>> {
   const { world, label, settings } = source;
   return restore(world, {
@@ -179,7 +179,7 @@ export function drill<N extends RunningNode>(source: Cluster, plan: DrillPlan<N>
   });
 }
 
-/** No fault damages an object. A gap is possible, if the log was compacted during an outage. */
+/** Checks that no archived object is damaged. A gap is possible, if the log was compacted during an outage. */
 export async function verifyArchive(target: Target): Promise<void> {
   type Report = { readonly clusters: readonly { readonly damaged: readonly string[] }[] };
   const { output, notes } = await raftctl<Report>(target, 'archive', 'verify', ARCHIVE_URL);

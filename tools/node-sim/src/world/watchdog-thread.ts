@@ -1,4 +1,4 @@
-// The bundle gives the product's watchdog these in the place of its thread and of its view of the heap.
+// The bundle replaces the watchdog's thread and its view of the heap with these simulated versions.
 import { closeSync } from 'node:fs';
 import { compileFunction } from 'node:vm';
 import { UnavailableError } from '@lolraft/raft-core';
@@ -19,10 +19,10 @@ export interface ThreadTarget {
 
 type Descriptors = Readonly<Record<string, number>> | undefined;
 
-/** Without this, the thread would use the inspector. */
+/** `isMainThread` is false, because the watchdog's thread would otherwise use the inspector. */
 export const isMainThread = false;
 
-/** The real heap differs between two runs of a seed. */
+/** A heap budget that is never exceeded, because the real heap differs between two runs of a seed. */
 export class HeapBudget {
   readonly usedBefore = 0;
   readonly isExceeded = false;
@@ -31,7 +31,7 @@ export class HeapBudget {
 /** The worlds in which no call of a thread is lost or late at present. */
 export const reliableWorlds = new WeakSet<World>();
 
-/** By process. */
+/** The watchdog thread of each process. */
 export const watchdogThreads = new WeakMap<NodeProcess, Worker>();
 
 /**
@@ -62,7 +62,7 @@ export class Worker {
   }
 
   unref(): void {
-    // It has no handle.
+    // The simulated thread has no handle to release.
   }
 
   postMessage(message: unknown): void {
@@ -167,7 +167,7 @@ export class Worker {
       try {
         await handlers.onCall({ type: 'invoke', service, method, payload }, context);
       } catch (error) {
-        // The node starts or stops.
+        // The receiving node is starting or stopping, so the call is lost.
         if (error instanceof UnavailableError) return;
         throw error;
       }

@@ -15,7 +15,7 @@ export interface SeedOptions {
   readonly seed: number;
   /** By name: what the command line has fixed, of the things that a seed chooses. */
   readonly choices: Readonly<Record<string, string | undefined>>;
-  /** Of all seeds of a run. */
+  /** How often each situation has occurred, in all seeds of a run. */
   readonly counts: Map<string, number>;
   readonly print: ((line: string) => void) | undefined;
 }
@@ -25,7 +25,7 @@ export class Violation extends Error {
   readonly code = 'VIOLATION';
 }
 
-/** Calls may fail during faults. Undefined if this one has. */
+/** Awaits a call that may fail during faults, and resolves to undefined if it does. */
 export function attempt<T>(call: Promise<T> | undefined): Promise<T | undefined> {
   return Promise.resolve(call).catch((error: unknown) => {
     if (error instanceof RaftError && error.code !== 'INTERNAL') return undefined;
@@ -73,7 +73,7 @@ export class World {
     return this.kernel.now;
   }
 
-  /** Of all log lines, messages and writes so far. */
+  /** The hash of all log lines, messages and writes so far. */
   get hash(): string {
     return this.#hash.copy().update(this.kernel.trace.hash).digest('hex').slice(0, 12);
   }
@@ -115,7 +115,7 @@ export class World {
     return value;
   }
 
-  /** With a few kinds of action, each meets the others more often. */
+  /** Picks a few kinds of action, unless the command line has. With few kinds, each meets the others more often. */
   chooseActions(names: readonly string[], onRequest: readonly string[] = []): string[] {
     return (
       this.#fixed('actions', [...names, ...onRequest]) ?? this.random.shuffled(names).slice(0, 3 + this.random.int(6))
@@ -153,9 +153,9 @@ export class World {
 /** A process that reaches the nodes and the archive, such as that of the scenario or of a client. */
 export class WorldProcess extends Process {
   readonly world: World;
-  /** Who stores its objects in the archive. */
+  /** The owner that the archive records for this process's objects. */
   readonly owner: string;
-  /** The addresses that it cannot reach. */
+  /** The addresses that the process cannot reach. */
   readonly cuts: Set<string>;
 
   constructor(world: World, { owner = 'a client', cuts = new Set<string>(), timing = EXACT_TIMING } = {}) {

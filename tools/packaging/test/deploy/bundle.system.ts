@@ -16,7 +16,7 @@ describe('the deployment bundle', function () {
   const bundle = (...args: readonly string[]) =>
     spawnSync(process.execPath, ['tools/packaging/bundle.mjs', ...args], { cwd: root, encoding: 'utf8' });
   before(() => {
-    // All apps at once, as that takes no longer than one.
+    // All apps are bundled at once, because that takes no longer than bundling one.
     const made = bundle(into, 'raftctl', ...APPS.map(({ name }) => name));
     expect(made.status, made.stderr).to.equal(0);
   });

@@ -61,7 +61,7 @@ for (const app of APPS)
 
     it('have only fields of the published API, with values of their types', function () {
       expect(problemsOf(resources)).to.deep.equal([]);
-      // The same check of files that are wrong, each in one way.
+      // The same check must reject these files, each of which is wrong in one way.
       const wrong = [
         ['podManagementPolicy:', 'podManagmentPolicy:', /known properties.*podManagmentPolicy/],
         ['readinessProbe:', 'readynessProbe:', /known properties.*readynessProbe/],

@@ -52,7 +52,7 @@ describe('the starter', function () {
 
   it('reloads the server and the page in development, and keeps a booking', async () => {
     const PORT = String(await freePort());
-    // In a process group of its own, because npm starts a shell, which starts tsx, which starts the server.
+    // The server gets its own process group, because npm starts a shell, which starts tsx, which starts the server.
     const server = spawn('npm', ['run', 'dev'], { cwd: project.folder, env: { ...project.env, PORT }, detached: true });
     const closed = once(server, 'close');
     let output = '';

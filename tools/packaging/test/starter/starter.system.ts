@@ -28,7 +28,7 @@ const COUNT_HASHES = `
     });
   };
   require('node:module').syncBuiltinESMExports();`;
-/** Gives two users a name in calls that makes those fail: one that has no row, and one that is no string. */
+/** Makes the calls of two users fail: one gets a name that has no row, and the other a name that is no string. */
 const FAULTY_USER = "{ user: { ghost: 'nobody', invalid: { name: 'ghost' } }[user] ?? user, checkLogin }";
 const failureOf = (promise: Promise<unknown>): Promise<string> => promise.then(() => 'no failure', String);
 
@@ -288,7 +288,8 @@ describe('the starter', function () {
     it('counts a click once if the development server is killed, and the page reloads', async () => {
       const PORT = String(await freePort());
       async function serve() {
-        // In a process group of its own, because npm starts a shell, which starts tsx, which starts the server.
+        // The server gets its own process group, because npm starts a shell, which starts tsx, which starts the
+        // server.
         const options = { cwd: project.folder, env: { ...project.env, PORT }, detached: true };
         const server = spawn('npm', ['run', 'dev'], options);
         const closed = once(server, 'close');

@@ -71,7 +71,7 @@ export function testBundlers(bundlers: Record<string, string>): void {
         expect(await server.sh(start).catch(String)).to.match(/Cannot find module.*install better-sqlite3/);
         link('better-sqlite3', server);
         expect(await server.sh(start).catch(String)).to.match(/Cannot find module.*install @lolraft\/app-sqlite/);
-        // With its dependencies, which the thread of a slow migration loads.
+        // The package is copied with its dependencies, because the thread of a slow migration loads them.
         await copyPackages(['@lolraft/app-sqlite'], server.folder);
         expect(await server.sh(start)).to.equal('total: 21\n');
         expect(await server.sh(start)).to.equal('total: 42\n');

@@ -27,7 +27,10 @@ export type Link =
   | { readonly mode: 'scene'; readonly id: SceneId }
   | ReplayLink;
 
-/** Such as `seed=1&do=900_kill_n1,950_write_7&at=1200`. Times keep all digits, because the run depends on them. */
+/**
+ * Formats a link, such as `seed=1&do=900_kill_n1,950_write_7&at=1200`. Times keep all digits, because the run depends
+ * on them.
+ */
 export function formatLink(link: Link, at: number): string {
   return Object.entries<string | number | undefined>({ ...fieldsOf(link), at })
     .flatMap(([name, value]) => (value === undefined || value === '' ? [] : [`${name}=${value}`]))

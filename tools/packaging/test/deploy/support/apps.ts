@@ -11,9 +11,9 @@ import { root } from '../../../src/workspace.js';
 /** An app and its deployment files. All apps use the same file names and meet the same requirements. */
 export interface Deployed {
   readonly name: string;
-  /** Its folder `deploy`, with a slash at the end. */
+  /** The app's folder `deploy`, with a slash at the end. */
   readonly folder: string;
-  /** The name of its install directory, user and folders under systemd. */
+  /** The name of the app's install directory, user and folders under systemd. */
   readonly systemName: string;
   file(name: string): string;
   /** The variable of a setting, such as `ID`. */

@@ -55,7 +55,7 @@ export class Buildah implements AsyncDisposable {
     }
     await this.#run('add', base, 'base', '/');
     await this.#run('config', ...variables.map((each) => `--env=${each}`), base);
-    // Only now, because `add` gives every file to root.
+    // The user is created after `add`, because `add` gives every file to root.
     await this.#run('run', '--isolation=chroot', base, '--', 'useradd', '--create-home', '--uid=1000', 'node');
     await this.#run('commit', base, `${BASE}-slim`);
 

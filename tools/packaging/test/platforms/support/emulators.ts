@@ -4,9 +4,9 @@ import { unpack } from './unpack.js';
 
 /** Node for another platform. */
 export interface EmulatedNode {
-  /** Starts it from this machine, with the project's variables. */
+  /** The command that starts the emulated Node from this machine, with the project's variables. */
   readonly command: Command;
-  /** Starts it from an emulated process. */
+  /** The path that starts the emulated Node from an emulated process. */
   readonly execPath: string;
   /** Ends the emulator's own processes. */
   stop?(): Promise<void>;
@@ -14,7 +14,7 @@ export interface EmulatedNode {
 
 export interface Emulator {
   readonly name: string;
-  /** `process.platform` and `process.arch` in it. */
+  /** `process.platform` and `process.arch` in the emulated Node. */
   readonly platform: string;
   /** @throws if a tool is missing. */
   install(project: Project): Promise<EmulatedNode>;
@@ -27,7 +27,7 @@ export const WINE: Emulator = {
     Object.assign(project.env, {
       WINEPREFIX: project.path('wine'),
       WINEDEBUG: '-all',
-      // Otherwise Wine downloads Mono and Gecko, and adds entries to the user's menus.
+      // Without these overrides, Wine downloads Mono and Gecko, and adds entries to the user's menus.
       WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
     });
     await project.sh('wine wineboot --init\nwine winecfg -v win10\nwineserver --wait');

@@ -10,7 +10,7 @@ import { Bucket, BUCKET_ENV } from './bucket.js';
 import type { Rows } from './writes.js';
 
 const RADOSGW = '../lol/packages/snapshot-s3/test/support/radosgw.sh';
-/** Milliseconds between two nodes, there and back. */
+/** The round-trip time between two nodes, in milliseconds. */
 const ROUND_TRIP = 30;
 const FIRST_PRICE = 10;
 

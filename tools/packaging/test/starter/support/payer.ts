@@ -27,7 +27,7 @@ interface Frame {
 export class Payer {
   /** Whether a load balancer would send new connections to the node. */
   mayConnect = true;
-  /** Whether the node's router knows that field. */
+  /** Whether clicks include the field `tip`. It is set once the node's router knows that field. */
   sendsTips = false;
   /** After this many clicks, the user reloads the page. */
   clicksPerConnection = Infinity;

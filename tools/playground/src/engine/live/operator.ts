@@ -8,7 +8,7 @@ import { MAX_TIME } from './settings.js';
 /** Milliseconds between checks whether a node with a new disk may start. */
 const POLL_INTERVAL = 20;
 
-/** Requests record their own events. */
+/** The text of each action's event. Requests have none here, because they record their own events. */
 const EVENTS: Partial<Record<NodeActionType, string>> = {
   kill: 'is killed',
   restart: 'restarts',
@@ -88,7 +88,8 @@ export class Operator {
         break;
       case 'wipe':
         node.loseDisk();
-        // As with `--join`. Otherwise wiped nodes could bootstrap a second cluster, which the invariants do not model.
+        // The node starts as with `--join`. Otherwise wiped nodes could bootstrap a second cluster, which the
+        // invariants do not model.
         node.begins = 'joins';
         node.start();
         break;

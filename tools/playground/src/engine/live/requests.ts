@@ -8,7 +8,7 @@ import type { Recorder } from '../recording/recorder.js';
 import { describeFailure } from './failures.js';
 import { DELAY } from './settings.js';
 
-/** Milliseconds. */
+/** The timeout of a client's call, in milliseconds. */
 const CALL_TIMEOUT = 1_500;
 const CHANGE_TIMEOUT = 3_000;
 
@@ -21,7 +21,7 @@ export class Requests {
   readonly #cluster: BaseSimCluster;
   readonly #recorder: Recorder;
   readonly #process: SimClient;
-  /** By the only node that the client can reach. */
+  /** Each client, by the only node that it can reach. The key is undefined for the client that reaches all nodes. */
   readonly #clients = new Map<NodeName | undefined, RaftClient>();
   #lastId = 0;
 

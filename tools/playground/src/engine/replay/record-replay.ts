@@ -2,7 +2,7 @@ import { type Replay, runScenario, type SeedResult, type SimCluster } from '@lol
 import { Recorder } from '../recording/recorder.js';
 import type { Timeline } from '../recording/timeline.js';
 
-/** Ends a scenario that would never finish. */
+/** The step limit, which ends a scenario that would never finish. */
 const MAX_STEPS = 1_000_000;
 
 export interface RecordedReplay {
