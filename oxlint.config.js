@@ -129,7 +129,7 @@ export default {
       },
     },
     {
-      // They read the texts of 0.3.0, RocksDB, grpc-js, S3 and V8, or test a message.
+      // These files read the error messages of 0.3.0, RocksDB, grpc-js, S3 and V8, or test a message.
       files: [
         'packages/raft-core/src/model/failure.ts',
         'packages/storage-rocksdb/src/{native/database,open-store,rocks-storage}.ts',

@@ -15,7 +15,7 @@ import {
 /** What clients have to know of an app in another language: its command, response and query. */
 const codec = jsonCodec<{ name: string; add: number }, number, { name: string }>();
 
-// Beside it lies lol_app.py, which speaks with the node and needs nothing but Python.
+// The Python program. lol_app.py, in the same folder, communicates with the node and needs only Python.
 const PROGRAM = fileURLToPath(
   new URL('examples/python/counter.py', import.meta.resolve('@lolraft/app-bridge').replace(/dist\/.*/, '')),
 );

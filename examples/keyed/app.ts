@@ -25,7 +25,10 @@ export interface KeyedApp<C, V, R> {
    * such as a `Set` or a `Date`. The key keeps its value then.
    */
   apply(value: V | undefined, command: C, context: CommandContext): Applied<V, R>;
-  /** Keep the value that the service has had. It decides the results of the commands of the former `KeyedClient`. */
+  /**
+   * Whether the commands of the former `KeyedClient` are strict too. Keep the setting that the service has had,
+   * because it decides their results.
+   */
   readonly strict?: boolean | undefined;
 }
 

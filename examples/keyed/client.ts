@@ -18,7 +18,7 @@ const keyAfter = (key: Key): Key => `${key}\0`;
 
 /** Calls a `keyedApp`. */
 export class KeyedClient<C, V, R> implements AsyncDisposable {
-  /** For the map of shards, and calls of other kinds. */
+  /** The underlying client, for the map of shards and for calls of other kinds. */
   readonly shards: ShardClient;
   readonly #keyOf: (command: C) => Key;
   readonly #codec = keyedCodec<C, V, R>();

@@ -1,4 +1,4 @@
-/** Fixed, so that the result does not depend on the stack of a host. */
+/** The nesting limit is fixed, so that the result does not depend on the stack of a host. */
 const MAX_DEPTH = 1_000;
 
 /** Names the first thing in `value` that does not survive a JSON round trip, such as `a Set in "tags"`. */

@@ -7,7 +7,7 @@ const PING = 'P'.charCodeAt(0);
 const PONG = 'O'.charCodeAt(0);
 const CLOSE = 'C'.charCodeAt(0);
 const HEAD_BYTES = 5;
-/** The code, and the 123 bytes of the longest reason. */
+/** The maximum size of a close frame's body: the code, and the 123 bytes of the longest reason. */
 const MAX_CLOSE_BYTES = 125;
 
 export class TcpChannel implements Channel {

@@ -87,7 +87,7 @@ describe('the quota of the state', () => {
   });
 
   it('warns once when nearly full and once when full, and again after the use has dropped', () => {
-    // As on a leader, which compacts history before it refuses a put.
+    // The retention is minimal, because a leader compacts history before it refuses a put.
     const retention: Command = { type: 'setRetention', revisions: 1, bytes: 1 };
     apply(retention);
     const keys = Math.floor(fill() * 0.7);

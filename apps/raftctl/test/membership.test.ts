@@ -20,7 +20,7 @@ import { stepsOf, tolerance } from '../src/membership/steps.js';
 
 const ids = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'].map(nodeId);
 const address = fc.integer({ min: 1, max: 4 }).map((port) => `ws://h:${port}`);
-/** One for each id. A declaration has no address twice, but two declarations often give one to different members. */
+/** An address for each id. A declaration has no address twice, but two often give one to different members. */
 const addresses = fc.shuffledSubarray(
   ids.map((_, i) => `ws://h:${i + 1}`),
   { minLength: ids.length },
@@ -70,7 +70,7 @@ describe('a plan', () => {
         expect(changes.length === 0).to.equal(same);
         const reached = same ? current : goalOf(current, changes).configuration;
         expect(declared(reached)).to.deep.equal(declared(configuration(to)));
-        // And from there nothing is left to do.
+        // Once the declared membership is reached, no change is left to make.
         expect(changesTo(reached, to)).to.deep.equal([]);
       }),
       { numRuns: 500 },

@@ -61,7 +61,10 @@ for (const storage of STORAGE_NAMES)
       await using client = cluster.client();
       return text((await client.read(bytes(''))).value);
     }
-    /** Also waits for the end of a session: a closing client does not wait until the followers have it. */
+    /**
+     * Waits until all running nodes have applied `index`. A closing client does not wait until the followers have the
+     * end of its session.
+     */
     const everywhere = async (index: number): Promise<void> =>
       until(() => cluster.running.every((node) => node.group('main').status().appliedIndex >= index), 'all have it');
     const ctl = (...args: string[]): Promise<CommandResult> => cluster.ctl(args);
@@ -222,7 +225,7 @@ for (const storage of STORAGE_NAMES)
           'poison',
         );
         const after = await dump('n1', '--payload');
-        // Its client may have sent it to the next leader, too.
+        // The client may have sent the command to the next leader, too.
         // A report of the comparison may follow the command, and is cleared too.
         const comparable = (each: Dumped): object => ({
           ...each,
@@ -411,7 +414,7 @@ for (const storage of STORAGE_NAMES)
         expect((await ctl('convert', directory, '--to', to)).out).to.match(/is kept by storage \w+ already$/);
         expect(await dump('n1', '--payload')).to.deep.equal(before);
         await cluster.resume('n1', clusterId);
-        // Without it there is no majority, and its peers refuse a store that they do not know.
+        // With n2 stopped, the majority needs n1, whose peers would refuse a store that they do not know.
         await cluster.stop('n2');
         await write(`with ${to}`);
         expect(await list()).to.match(new RegExp(`^one two three.* with ${to}$`));
@@ -483,7 +486,7 @@ for (const storage of STORAGE_NAMES)
         await cluster.resume('n1', clusterId);
         expect(node.group('main').configuration.removed).to.include('n1');
         expect(node.group('main').status().peers).to.deep.equal([]);
-        // And it grows again.
+        // The recovered cluster can grow again.
         await cluster.join('n4');
         expect((await ctl('add', 'n4', 'mem:n4')).code).to.equal(0);
         await write('five');
@@ -558,10 +561,10 @@ for (const storage of STORAGE_NAMES)
         const group = cluster.nodes.get(leader)?.group('main');
         if (group === undefined) throw new Error('there is no leader');
         const { session, index } = await group.session('open');
-        // So that no configuration comes between the beginning of what is recovered and these writes.
+        // The snapshot must cover the session, so that no configuration entry comes between it and these writes.
         await everywhere(index);
         await cluster.nodes.get('n2')?.group('main').takeSnapshot();
-        // Far ahead of what is acknowledged, for settings that come later.
+        // These writes run far ahead of what is acknowledged: too far for the session window that is set afterwards.
         for (let sequence = 1; sequence <= 5; sequence++)
           await group.write(bytes(`w${sequence}`), { session, sequence, window: sequence });
         await group.tune(new Map([['group.sessionWindow', 1]]));

@@ -71,7 +71,7 @@ describe('commands against a cluster', function () {
       const { leader } = await cluster.leaderStatus();
       const [left = ''] = [...cluster.nodes.keys()].filter((id) => id !== leader);
       for (const id of [...cluster.nodes.keys()].filter((each) => each !== left)) await cluster.stop(id);
-      // A leader that closes hands over, perhaps to this one.
+      // A leader that closes hands over, perhaps to the remaining node.
       await until(() => cluster.nodes.get(left)?.group('main').status().role !== 'leader', 'there is no leader');
       const { code, out, err } = await cluster.ctl(['members']);
       expect([code, err]).to.deep.equal([0, `raftctl: no leader responds; this is what ${left} knows`]);
@@ -277,7 +277,7 @@ describe('commands against a cluster', function () {
       const before = (await members()).members.find(({ id }) => id === lost)?.store;
       await cluster.stop(lost);
       const renewing = cluster.ctl(['renew', lost]);
-      // Before that it would be taken for a member that has lost its promises, and refused.
+      // If the empty node joined earlier, it would be refused as a member that has lost its data.
       await until(
         async () => (await members()).members.some(({ id, store }) => id === lost && store === undefined),
         'the old data directory counts no more',

@@ -92,7 +92,7 @@ describe('raftctl with hosts that lack the first group', function () {
       await service.succeeds('tune', '--node', 'n4', 'compaction.entries=8000');
     });
 
-  // These two change the service, so they come last.
+  // These two tests change the service, so they come last.
   it('goes on after the first group is gone, or says which option is missing', async () => {
     const hosts = service.running;
     await hosts[0]?.directory.change({ type: 'move', range: { from: '', to: 'm' }, to: ['n1', 'n2', 'n3'] });

@@ -250,7 +250,7 @@ describe('raftctl with the hosts of a sharded service', function () {
     await using service = await started(10);
     const { network } = service;
     const members = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `mem:${id}` }));
-    // As a learner from before the service had shards, it is no host of the map.
+    // n5 stands for a learner from before the service had shards, so it is no host of the map.
     const learner = await RaftHost.start({
       ...{ id: 'n5', initial: 'existing', members, cluster: { name: 'stock', token: '' } },
       ...{ transport: network.transport('mem:n5'), storage: new MemoryStorage(), snapshots: new MemorySnapshots() },

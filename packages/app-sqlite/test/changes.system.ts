@@ -11,7 +11,7 @@ import { createFile, withFile } from './support/plain.js';
 const ADD = 'INSERT INTO t (v) VALUES (random()) RETURNING id';
 const FILE = 'state/main/app.db';
 
-/** A query would not show that, because the leader serves it. */
+/** Waits until the node has applied the leader's commits. A query would not show that: the leader serves it. */
 async function hasApplied({ raft }: DeclaredNode<SqlApp>, leader: DeclaredNode<SqlApp>): Promise<void> {
   const { commitIndex } = leader.raft.status();
   await until(() => raft.status().appliedIndex >= commitIndex, 'the follower has caught up');
@@ -92,7 +92,7 @@ describe('nodes with SQLite', function () {
   });
 
   it('evaluate a command again if it has found no free descriptor', async function () {
-    // It needs prlimit.
+    // The test needs prlimit, which only Linux has.
     if (process.platform !== 'linux') this.skip();
     const program = path.join(import.meta.dirname, 'support', 'evaluation-without-descriptors.js');
     const { stdout } = await run('prlimit', ['--nofile=1024', process.execPath, program]);

@@ -10,7 +10,7 @@ import { ChangesReplica } from './support/changes-replica.js';
 import { createFile } from './support/plain.js';
 import { type Call, TestReplica, textOf } from './support/test-replica.js';
 
-/** A list is a transaction. */
+/** A list of SQL statements, in which a nested list is a transaction. */
 type Script = readonly (string | Script)[];
 
 /** Catches the error of each statement and transaction. */
@@ -95,7 +95,7 @@ describe('the changes of a command in SQLite', function () {
   for (const [name, [call, code]] of Object.entries(FAILURES))
     it(`are dropped alone if it ${name}`, async () => {
       await using leader = await leaderOf();
-      // Only the second one has a savepoint.
+      // Only the second failing call has a savepoint.
       const results = await leader.batch(add(1), call, add(2), call, ['sql', 'SELECT sum(id), max(v) FROM t']);
       expect(results).to.deep.equal([[], code, [], code, [[3, 0]]]);
     });
@@ -185,7 +185,7 @@ describe('the changes of a command in SQLite', function () {
       async (text, batches) => {
         await using leader = await leaderOf(text);
         await using direct = new TestReplica(asReleased(defineApp({ ...sqlApp(text), commands })), 'memory');
-        // Random values depend on the index.
+        // Random values depend on the index, so empty commands bring both replicas to the same index.
         await direct.batch(...leader.log.map((): Call => ['script', []]));
         for (const calls of batches) expect(await leader.batch(...calls)).to.deep.equal(await direct.batch(...calls));
         await using follower = await leader.follower();

@@ -165,7 +165,7 @@ describe('nodes with SQLite', function () {
   });
 
   it('keep a deleted file open for a backup, and name that backup without a peer', async function () {
-    // It reads /proc.
+    // The test reads /proc, which only Linux has.
     if (process.platform !== 'linux') this.skip();
     await using old = await Cluster.of(1);
     await (await old.start('n1')).commands.sql(ADD);
@@ -249,7 +249,7 @@ describe('nodes with SQLite', function () {
   });
 
   it('repeat a command and an install without a free descriptor, and start a thread with few', async function () {
-    // It needs prlimit.
+    // The test needs prlimit, which only Linux has.
     if (process.platform !== 'linux') this.skip();
     const program = path.join(import.meta.dirname, 'support', 'without-descriptors.js');
     const { stdout } = await run('prlimit', ['--nofile=1024', process.execPath, program]);

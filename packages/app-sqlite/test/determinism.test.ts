@@ -145,7 +145,7 @@ describe('SQL on replicas', () => {
   });
 
   it('checks a deferred foreign key at the end of each command', async () => {
-    // A batch would also commit when its time slice ends.
+    // The clock is frozen, because a batch would also commit when its time slice ends.
     const now = performance.now();
     performance.now = () => now;
     const [, ...results] = await inAnyBatches(

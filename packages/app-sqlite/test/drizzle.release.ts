@@ -253,7 +253,7 @@ for (const [orm, kit, relations] of [
       const flags = ['--dialect=sqlite', `--schema=${schema}`, `--out=${out}`, `--name=${name}`, ...options];
       const preload = name === 'rename' ? ['--require=./terminal.cjs'] : [];
       const output = await node(...preload, 'node_modules/.bin/drizzle-kit', 'generate', ...flags);
-      // Version 1.0 orders migrations by their second.
+      // Drizzle 1.0 orders migrations by their time in seconds, so each needs a second of its own.
       const second = Math.floor(Date.now() / 1000);
       await until(() => Math.floor(Date.now() / 1000) > second, 'the next second begins');
       const last = migrations(path.join(cwd, out)).files.at(-1)!.name;

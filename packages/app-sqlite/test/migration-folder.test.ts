@@ -20,7 +20,7 @@ CREATE TABLE seats (show REFERENCES shows ON DELETE cascade)--> statement-breakp
 CREATE INDEX by_name ON shows (name);
 CREATE VIEW names AS SELECT id FROM shows;`;
 
-/** As drizzle-kit 0.31 writes it. */
+/** The migration that rebuilds the table `shows`, as drizzle-kit 0.31 writes it. */
 function rebuild(columns: string, copied: string): string {
   return [
     'PRAGMA foreign_keys=OFF;',

@@ -19,7 +19,7 @@ function folderOf(files: Files): Migrations {
   return { last: Object.keys(files).at(-1), files: Object.entries(files).map(([name, sql]) => ({ name, sql })) };
 }
 
-/** It is exported, so the build also shows that a program can emit its declaration. */
+/** The app is exported, so the build also shows that a program can emit its declaration. */
 export const notes = defineApp({
   name: 'notes',
   state: sqlite({ table: TABLE }, (client) => ({ all: (sql: string) => drizzle({ client }).all(sql) })),

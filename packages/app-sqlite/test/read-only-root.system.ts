@@ -13,7 +13,7 @@ const UNSHARE = ['unshare', '--map-root-user', '--mount'] as const;
 const READ_ONLY = `set -e; mount --bind "$0" "$0"; unset TMPDIR SQLITE_TMPDIR
   for dir in /usr /var/tmp /tmp; do mount --rbind $dir $dir; mount -o remount,bind,ro $dir; done
   cd /usr; test ! -w /tmp; exec "$@"`;
-/** It sorts more than the cache holds. */
+/** A query that sorts more than the cache holds. */
 const SORT = `${numbers(3_000)} SELECT count(*) FROM
   (SELECT printf('%.10000c', 'x') || i AS text FROM n GROUP BY text)`;
 
@@ -41,7 +41,7 @@ describe('a node on a read-only root file system', function () {
       await cluster.spawn('n1', BINDING, command, migrations);
       for (let i = 0; i < 6; i++)
         await client.commands.exec(`${numbers(50)} INSERT INTO t (v) SELECT printf('%.500c', 'x') FROM n`);
-      // Its statement journal exceeds what SQLite keeps in memory.
+      // The statement journal of this update exceeds what SQLite keeps in memory.
       expect((await client.commands.run("UPDATE t SET v = 'y' || v")).changes).to.equal(300 * start);
       expect(await client.queries.inWorker(SORT)).to.deep.equal([[3_000]]);
       const flags = ['--endpoints', Object.values(cluster.members).join(), '--timeout', '60s'];

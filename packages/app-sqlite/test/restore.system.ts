@@ -6,7 +6,7 @@ import { DumpReader } from '../src/store/dump.js';
 import { changesApp, numbers, ROWS } from './support/app.js';
 import { Cluster, failure, raftctl } from './support/cluster.js';
 
-/** More than one chunk of a backup's file. */
+/** Inserts rows that fill more than one chunk of a backup's file. */
 const FILL = `${numbers(3_000)} INSERT INTO t (v) SELECT format('%0300d', i) FROM n`;
 const ALL = 'SELECT id, v FROM t ORDER BY v';
 const SECRET = 'a deleted secret';

@@ -194,7 +194,7 @@ describe('statements in the worker thread', function () {
     await using cluster = await Cluster.of(1);
     const count = async (db: Database) => {
       const [[rows] = []] = await db.prepare('SELECT count(*) FROM t').raw().allInWorker();
-      // Stands for a slow statement.
+      // The delay simulates a slow statement.
       return rows === 0 ? rows : setTimeout(3_500, rows);
     };
     const slow = defineApp({ ...app, queries: { count: (db) => count(db) } });

@@ -374,7 +374,7 @@ describe('the response to a command', () => {
   });
 
   it('hashes a string once that the codec stores once', () => {
-    // Hashing it at each use would not end within the timeout.
+    // Hashing the string at each use would not end within the timeout.
     const body = 'x'.repeat(2_000_000);
     const digestOf = (text: string) => hashEncoded(encode([new Date(0), Array(200_000).fill(text)], () => 'value'));
     expect(digestOf(body)).not.to.equal(digestOf(`${body}y`));

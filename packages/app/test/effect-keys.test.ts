@@ -67,7 +67,7 @@ describe('the keys of the effects of an overdue timer', () => {
     return cluster.save();
   }
 
-  /** Its timer is overdue. */
+  /** A cluster that restores the backup with its dates an hour ahead, so that the backup's timer is overdue. */
   function restored(backup: RestoreSource, code = app): Cluster {
     const cluster = new AppCluster(code, 3);
     cluster.restore = backup;

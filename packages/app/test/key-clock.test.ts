@@ -38,7 +38,7 @@ function prepare(log: TestLog, idempotencyKey: string, command = 'add', input?: 
 
 const call = (...args: Parameters<typeof prepare>): unknown => args[0].append(prepare(...args));
 
-/** As a leader below cluster version 10 writes it. */
+/** Appends a call without a log time, as a leader below cluster version 10 writes it. */
 function oldCall(...args: Parameters<typeof prepare>): unknown {
   const { header, input } = decodeMessage<Entry>(prepare(...args));
   return args[0].append(encodeMessage({ ...header, logTime: undefined }, input));

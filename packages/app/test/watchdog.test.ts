@@ -26,7 +26,7 @@ function waitingCall(state: 'S' | 'R' | 'D' | 'T') {
   thread.postMessage({ id: 0, limit: 80 });
   Atomics.store(cells, CELL.running, 1);
   return {
-    /** The milliseconds that count for its limit. */
+    /** The milliseconds that count toward the call's limit. */
     spent: () => (Atomics.load(cells, CELL.measured) === 0 ? -1 : Atomics.load(cells, CELL.excess) + 80),
     notice: () => CAUSES[Atomics.load(cells, CELL.notice)],
     async [Symbol.asyncDispose]() {

@@ -261,7 +261,7 @@ describe('a node of an app', () => {
 
     expect(await noted()).to.match(/^tlsCert cannot be used/);
 
-    // Nor does an invalid line, which grants nothing.
+    // An invalid line of the access file grants nothing, and does not prevent a revocation either.
     writeFileSync(path.join(folder, 'tlsCert'), own.cert);
     writeFileSync(file, `${line(0)}\r\n${line(1)}\r\ntoken third everything\r\n`);
     process.kill(process.pid, 'SIGHUP');

@@ -79,7 +79,7 @@ describe('a converted directory', () => {
       expect(names).to.include.members([...formatNamed(to).files.slice(0, 3), 'snapshots']);
       expect(names).to.not.include.members(['conversion']);
       for (const file of formatNamed(from).files) expect(names).to.not.include(file);
-      // It is a store like any other.
+      // The converted store is like any other, so it can be converted back.
       await convertDirectory(directory, from);
       expect(await read(directory)).to.equal(before);
     });

@@ -10,7 +10,7 @@ import { decodeWatchRequest } from '../src/watch/request-codec.js';
 import * as arbitrary from './support/arbitraries.js';
 import { damaged } from './support/damaged.js';
 
-/** The soak multiplies it by 1,000. */
+/** The number of random inputs. The soak test multiplies it by 1,000. */
 const INPUTS = { numRuns: Math.ceil(1_000 * Number(process.env['LOL_KVS_RUNS'] ?? 1)) };
 
 const { number, keyValue } = arbitrary;

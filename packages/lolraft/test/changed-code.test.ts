@@ -22,7 +22,7 @@ describe('a node whose replay of calls differs', () => {
   it('keeps the new results for good by a snapshot without repair', async () => {
     const first = await run(0);
     await first.commands.add(10);
-    // Unlike close, this takes no snapshot.
+    // Unlike `close`, `shutdown` takes no snapshot.
     await first.raft.shutdown();
     await first.close();
 

@@ -5,7 +5,7 @@ import { type NodeOptions, start } from '../src/index.js';
 import { Journal } from './raft-app/support.js';
 import { failure, freeMembers, testNodes } from './support/cluster.js';
 
-/** Its method never responds, so a call that reaches another member does not end there. */
+/** A service whose method never responds, so a call that reaches another member does not end there. */
 const services: MountedService[] = [
   { name: 'a.B', methods: { C: { kind: 'unary', role: 'read', handle: () => new Promise(() => undefined) } } },
 ];

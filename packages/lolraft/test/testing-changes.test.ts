@@ -45,7 +45,7 @@ const desk = defineApp({
 type State = ReturnType<typeof desk.state>;
 type Change = (state: State) => unknown;
 
-/** Its `state()` declares no field, so that only the previous build can object. */
+/** A build whose `state()` declares no field, so that only the previous build can object. */
 const changed = (migrations: Record<string, Change>) => defineApp({ ...desk, state: () => ({}) as State, migrations });
 
 const rename = (object: object, name: string): void => {

@@ -4,7 +4,7 @@ import { AppError, classApp, defineApp, effect, Table } from '../src/index.js';
 import { AppTestError, testCluster as startCluster } from '../src/testing/index.js';
 import { failure } from './support/failure.js';
 
-/** With a timeout that a busy machine does not reach. */
+/** Starts a test cluster with a timeout that a busy machine does not reach. */
 const testCluster = ((app: never, options?: object) =>
   startCluster(app, { timeout: 120_000, ...options })) as unknown as typeof startCluster;
 

@@ -11,7 +11,7 @@ import { UnorderedArchive } from './support/archive.js';
 
 const MINUTE = 60_000;
 
-/** Each entry has its own date. */
+/** Uploads `count` entries, each with its own date. */
 function upload(archive: Archive, first: number, count: number, dateOf = (index: number) => index * MINUTE, size = 8) {
   const dates = Array.from({ length: count }, (_, i): DateMark => [first + i, dateOf(first + i)]);
   const proposals = dates.map(([index]) => ({

@@ -34,7 +34,7 @@ describe('members behind a slow link', () => {
     return work;
   }
 
-  /** Each dial takes this many milliseconds. */
+  /** A transport whose dials each take this many milliseconds. */
   function slowClients(milliseconds: number): ClientTransport {
     return {
       async connect(address, { signal } = {}) {

@@ -8,7 +8,7 @@ import { segmentsAfter } from '../src/archive/parts.js';
 import { putSegment, readSegments } from '../src/archive/segment.js';
 import { UnorderedArchive } from './support/archive.js';
 
-/** All logs have the same terms and times, and the same entries up to 10. */
+/** A batch of the log named `log`. All logs have the same terms and times, and the same entries up to 10. */
 function entries(log: string, first: number, last: number): EntryBatch {
   const proposals = Array.from({ length: last - first + 1 }, (_, i) => ({
     kind: EntryKind.Command,

@@ -9,7 +9,7 @@ describe('the entry that binds an object of the archive to a log', () => {
   const { random } = Math;
   afterEach(() => void (Math.random = random));
 
-  /** Every clone commits it at the same index, term and log time. Only the random number is its own. */
+  /** The entry that a clone commits. All clones have the same index, term and log time: only `drawn` differs. */
   function entryOfClone(drawn: number): Promise<EntryId> {
     Math.random = () => drawn;
     const tail = new LogTail();

@@ -3,7 +3,7 @@ import { describe, it } from 'mocha';
 import { backupSummary, backupText, checkProblem, clockProblems, failsStatus } from '../src/internal.js';
 
 describe('the comparison of clocks in a survey', () => {
-  /** @param offsets From the caller's clock. Undefined for an older build. */
+  /** @param offsets Each node's offset from the caller's clock, or undefined for an older build. */
   const wrong = (offsets: (number | undefined)[], roundTrip = 10) => {
     const clocks = offsets.map(
       (min, i) => [`n${i + 1}`, min === undefined ? min : { min, max: min + roundTrip }] as const,

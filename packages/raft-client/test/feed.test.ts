@@ -483,7 +483,7 @@ describe('feeds and watches', () => {
     await cluster.write(1);
     const begun = cluster.clock.now();
     await cluster.done(Promise.all(Array.from({ length: 5 }, () => cluster.take(node.follow(), 5))));
-    // 12 MB at 32 KiB a millisecond, less the pages that a feed reads while it is alone.
+    // The feeds read 12 MB at 32 KiB a millisecond, less the pages that a feed reads while it is alone.
     expect(cluster.clock.now() - begun).to.be.above(250);
   });
 

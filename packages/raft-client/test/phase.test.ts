@@ -7,7 +7,7 @@ import { start } from './support/fixture.js';
 
 const unavailable = (message: string) => new UnavailableError(message, 'not_applied');
 const SILENT = unavailable('no response');
-/** As 0.3.0 sends it, without a reason. */
+/** The error of a starting host as 0.3.0 sends it, without a reason. */
 const STARTING = unavailable('the host is starting');
 const WAITING = because('NOT_INITIALIZED', unavailable('it waits'), { node: 'n2' });
 const OFFER = { index: 9, size: 200, received: 50 };

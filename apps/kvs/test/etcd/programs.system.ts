@@ -88,7 +88,7 @@ function testClients(serve: () => Promise<Deployment>, ...programs: readonly str
     context.skip();
   };
 
-  // It comes first, because its watch begins at the current revision, and no write has followed the import yet.
+  // This test comes first: its watch begins at the current revision, and no write has followed the import yet.
   it('Patroni: which of two databases leads', async function () {
     skipWithoutPython(this, 'patroni.dcs.etcd3, idna', 'patroni or python3-idna');
     const script = path.join(PROGRAMS, 'patroni_members.py');
@@ -166,7 +166,7 @@ function testClients(serve: () => Promise<Deployment>, ...programs: readonly str
     expectNothingLost(await runThroughKill(deployment, 'lua5.1', args));
   });
 
-  // Go needs minutes to compile it.
+  // Go needs minutes to compile the client program.
   it("Go's clientv3: a session, a mutex, an election and a watch", async function () {
     if (process.env['LOL_GO_CLIENT'] === undefined) {
       console.log('      skipped: LOL_GO_CLIENT is not set (see npm run soak)');

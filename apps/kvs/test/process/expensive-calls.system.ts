@@ -18,7 +18,7 @@ describe('a node under memory pressure', function () {
     await client.put('large', new Uint8Array(1_500_000), { timeout: 60_000 });
     const connection = await new WsClientTransport().connect(node.address);
     const payload = encodeQuery(getKey('large'));
-    // More than a connection may buffer for its client.
+    // Together, the responses exceed what a connection may buffer for its client.
     const responses = await Promise.all(
       Array.from({ length: 60 }, () =>
         connection.call(

@@ -22,7 +22,7 @@ describe('a node with a gRPC address', function () {
       (await run(process.execPath, [PROGRAM, ...args, '--endpoints', node.address, '--timeout', '2m'])).stdout;
     expect(await kvs('put', 'greeting', 'hello')).to.match(/^revision \d+\n$/);
     expect(await kvs('get', 'greeting')).to.equal('hello\n');
-    // It waits two seconds for each node, which may take longer on a busy machine.
+    // `kvs status` waits two seconds for each node, and a node on a busy machine may take longer.
     await until(
       () =>
         kvs('status').then(

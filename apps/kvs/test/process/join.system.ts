@@ -25,7 +25,7 @@ describe('kvs serve --join', function () {
       /"voters":\["n1","n2"\],"learners":\[\],"clusterVersion":\d+,"msg":"configuration"/,
     );
 
-    // Both stop, so the first to restart has no member to contact.
+    // Both nodes stop, so the first to restart has no member to contact.
     await Promise.all(['n1', 'n2'].map((id) => fleet.terminate(id)));
     await fleet.start('n2');
     expect(fleet.log('n2')).to.include('no member responds yet; using the stored cluster id');

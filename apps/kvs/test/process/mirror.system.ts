@@ -133,7 +133,7 @@ describe('a mirror', function () {
       const link = new Link(processes.cluster.transport);
       let queries = 0;
       link.beforeQuery = async () => {
-        // The first two are for the revision and the first page.
+        // The first two queries read the revision and the first page.
         if (++queries !== 3) return;
         await client.txn([], [deleteKey('p/0'), deleteKey('p/7')]);
         await compactEverywhere(client, processes);
@@ -208,7 +208,7 @@ describe('a mirror', function () {
 
   it('refuses reads once another cluster has taken the place of its own', async () => {
     await using old = await StoreCluster.start({ ids: ['n1'] });
-    // Its id differs, because its members do.
+    // The second cluster has another id, because its members differ.
     await using restored = await StoreCluster.start();
     const link = new Link(old.network.client());
     await using own = new KvsClient({ transport: link, endpoints: ['mem:n1'] });

@@ -49,7 +49,7 @@ describe('a process of kvs serve, for operators', () => {
     const { report } = await probeHealth({ url, endpoint: 'readyz', timeout: 5_000 });
     expect(report).to.contain('[-]shutdown failed').and.contain('[+]group/main/leader ok');
     expect((await fetch(`${url}/livez`)).status).to.equal(200);
-    // Ten minutes of delay: the second signal cuts it short.
+    // The shutdown delay is ten minutes, and the second signal ends it early.
     node?.kill('SIGTERM');
     expect(await node?.exited).to.deep.equal({ code: 4, signal: null });
     expect(log()).to.contain('"msg":"ended at once"');
@@ -80,7 +80,7 @@ describe('a process of kvs serve, for operators', () => {
     await once(other, 'listening');
     const { port } = other.address() as AddressInfo;
     try {
-      // An address for documentation, which no machine has.
+      // 192.0.2.1 is reserved for documentation, so no machine has that address.
       for (const listen of [`127.0.0.1:${port}`, '192.0.2.1:9464']) {
         await start('ws', listen, []);
         expect(await node?.exited, listen).to.deep.equal({ code: 1, signal: null });

@@ -37,7 +37,7 @@ describe('three processes', function () {
     expect(await kvs(third, 'cas', 'greeting', 'hi', '--expect', 'hello')).to.match(/^revision \d+\n$/);
     expect(await kvs(first, 'range', '--prefix', 'greet')).to.equal('greeting\thi\n');
 
-    // One endpoint is enough to see all of them.
+    // `kvs status` needs only one endpoint to show all nodes.
     let rows: string[] = [];
     const leaders = (): string[] => rows.filter((row) => row.includes(' leader '));
     // On a busy machine, the command may run during an election.

@@ -113,7 +113,7 @@ describe('the checkpoints of a keeper', () => {
     expect(leader.held.splice(at, 1).map(({ command }) => command.type)).to.deep.equal(['leaseExpire']);
     leader.isHolding = false;
     leader.apply();
-    // As a command of a lock's session does: the checkpoint goes, and the epoch changes.
+    // Like a command of a lock session, a revoke and a new grant remove the checkpoint and change the epoch.
     execute(leader.store, { type: 'leaseRevoke', id: 1 }, { index: 2, term: 1 });
     leader.store.grantLease(1, TTL, 2);
     leader.keeper.heard(1);

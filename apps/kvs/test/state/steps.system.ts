@@ -12,7 +12,7 @@ import { compact, del, listing, put, range, txn } from '../support/requests.js';
 const STEP = 256;
 const name = (i: number, length = 8) => String(i).padStart(length, '0');
 
-/** How many steps it takes. */
+/** Runs `work` to its end, and returns the number of steps. */
 function stepsOf(work: Stepwise<unknown>): number {
   let steps = 1;
   while (work.next().done !== true) steps++;
@@ -51,7 +51,7 @@ describe('long requests come in steps', () => {
   it('the end of a lease with its keys, which is one revision', () => {
     const store = Store.empty();
     execute(store, { type: 'leaseGrant', id: 7, ttl: 1_000 });
-    // More than a transaction may change.
+    // The lease has more keys than a transaction may change.
     const keys = MAX_TXN_KEYS + 128;
     for (let i = 0; i < keys; i += 128)
       execute(

@@ -51,7 +51,7 @@ export class Model {
     return { revision: this.revision, result };
   }
 
-  /** 0 if the lease does not exist. */
+  /** The epoch of a lease, or 0 if the lease does not exist. */
   epochOf(id: number): number {
     return this.#leases.get(id)?.epoch ?? 0;
   }

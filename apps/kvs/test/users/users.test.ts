@@ -83,7 +83,7 @@ describe("etcd's users and roles", () => {
     const ranges = fc.array(fc.record({ key: letter, rangeEnd: fc.oneof(letter, fc.constant('\0')) }), {
       maxLength: 5,
     });
-    // Every key that can make a difference here.
+    // These keys cover each bound of the generated ranges, and the gaps between the bounds.
     const keys = ['a', 'b', 'c', 'd', 'e', 'f'].flatMap((key) => [key, `${key}\0`, `${key}z`]);
     const holds = ({ key, rangeEnd }: Pick<Permission, 'key' | 'rangeEnd'>, one: string): boolean =>
       rangeEnd === '' ? one === key : one >= key && (rangeEnd === '\0' || one < rangeEnd);

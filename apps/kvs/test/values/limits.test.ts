@@ -91,7 +91,8 @@ describe('the limits of the files of values', function () {
   it('a start deletes only files of values from the folders of unknown groups', async () => {
     using replica = await Replica.start();
     replica.apply(put('large', 'x'.repeat(SIZE)));
-    // At a start, no file is open. An open one can keep its name on Windows.
+    // The kill closes the files, as before a real start. On Windows, a deleted file can keep its name while it is
+    // open.
     replica.kill();
     const root = path.dirname(replica.folder);
     fs.mkdirSync(path.join(root, 'other'));

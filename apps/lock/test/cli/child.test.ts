@@ -46,7 +46,7 @@ describe('the command of lock run on Windows', () => {
 
   it('fails with advice if it is a batch file', async () => {
     using _ = imitateWindows();
-    // Below a file, so that `spawn` throws on every platform.
+    // The path has a file as its parent, so that `spawn` throws on every platform.
     const batch = path.join(process.execPath, 'job.cmd');
     const error = await Child.start([batch], { env: {}, grace: 0, warn: () => expect.fail() }).catch(
       (thrown: unknown) => thrown,

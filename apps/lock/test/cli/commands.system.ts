@@ -143,7 +143,7 @@ describe('the command line', function () {
     });
 
     it('loses the lock while suspended, and terminates the command on resuming', async () => {
-      // A busy machine must not lose the session before it is stopped.
+      // The TTL is long enough that a busy machine does not lose the session before the program is suspended.
       const program = start(
         'run',
         '--ttl',

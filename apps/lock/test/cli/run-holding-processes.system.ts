@@ -20,7 +20,7 @@ const FILES = {
     trap 'echo term >> events; wait_for_go; echo done >> events; exit' TERM; ${LOOP}`,
 };
 
-/** Unlike `isAlive`, this is false for a zombie. */
+/** Whether the process is running. Unlike `isAlive`, this is false for a zombie. */
 function runs(pid: number): boolean {
   return /^[^Z]/.test(String(spawnSync('ps', ['-o', 'stat=', '-p', String(pid)]).stdout));
 }

@@ -9,7 +9,7 @@ import { sessionId, storedBytes, World } from './support/world.js';
 const GOLDEN = new URL('../../../test/machine/fixtures/v2.json', import.meta.url);
 const MUTEX = { kind: 'mutex' } as const;
 
-/** For the sessions 1 and 2, which the first two commands open. */
+/** A checkpoint command for the sessions 1 and 2, which the first two commands open. */
 const COMMAND: CheckpointSessions = {
   type: 'checkpointSessions',
   term: 1,

@@ -6,7 +6,7 @@ import { MAX_EXPIRY_BATCH } from '../../src/machine/index.js';
 import { fill, WAITERS_OF_EACH } from './support/large.js';
 import { expectType, sessionId, type World } from './support/world.js';
 
-/** Large enough that one step per session or per waiter would show. */
+/** The number of sessions: large enough that one step per session or per waiter would show. */
 const SESSIONS = 2_000;
 
 const mutex: Want = { kind: 'mutex' };
@@ -64,7 +64,7 @@ describe('the lock machine with two thousand sessions and ten thousand waiters',
   });
 
   it('takes a bounded number of steps for each command', () => {
-    // As many steps as in an empty state, apart from tree depth, which is not counted.
+    // A command takes as many steps as in an empty state, apart from tree depth, which is not counted.
     const few = 150;
     const last = SESSIONS;
     expect(stepsOf(() => expectType(world.open(last + 1), 'opened'))).to.be.below(few);

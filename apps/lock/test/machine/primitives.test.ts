@@ -51,7 +51,7 @@ describe('a mutex', () => {
       type: 'notHeld',
     });
     expect(w.line('m')).to.deep.equal({ holders: [2], waiting: [3] });
-    // Nor does a request that was cancelled before it arrived, or that found the mutex busy.
+    // A request that was cancelled before it arrived, or that found the mutex busy, does not acquire it later.
     expect(w.cancel(4, 1)).to.deep.equal({ type: 'cancelled' });
     expect(w.acquire(4, 1, 'm', mutex)).to.deep.equal({ type: 'ended', how: 'cancelled', token: 0 });
     w.acquire(4, 2, 'm', mutex, { wait: false });

@@ -20,7 +20,7 @@ describe('the lock machine in simulated clusters', function () {
       grants += simulation.grants;
       for (const [key, count] of simulation.ledger.seen) seen.set(key, (seen.get(key) ?? 0) + count);
     }
-    // Otherwise the run has tested too little.
+    // A run with few grants, or without one of these results, has tested too little.
     expect(grants).to.be.above(20 * SEEDS);
     for (const what of [
       'acquire queued',
@@ -34,7 +34,7 @@ describe('the lock machine in simulated clusters', function () {
   });
 
   it('detects a faulty machine that applies stale expiries', async () => {
-    // About one seed in thirty detects it.
+    // About one seed in thirty detects the fault.
     for (let seed = 3; seed <= 400; seed++) {
       try {
         await new LockSimulation(seed, 'expires unconditionally').run(40_000);

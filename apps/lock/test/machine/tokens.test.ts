@@ -94,7 +94,7 @@ describe('the tokens of the lock service', () => {
   });
 
   it('rise above those of the cluster that the copy is from, and stay safe integers, with wrong clocks', async () => {
-    // Such clocks stand still, go back by days or decades, or are far ahead.
+    // With these dates, clocks stand still, go back by days or decades, or are far ahead.
     const now = fc.constantFrom(0, START, START + DAY, START + 1_000 * DAY, 8e15);
     const step = fc.record({ way, now, lost: fc.integer({ min: 1, max: 1e9 }) });
     await fc.assert(

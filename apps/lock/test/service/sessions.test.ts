@@ -128,7 +128,7 @@ describe('sessions of the lock service', () => {
     await cluster.open(first, 1, 1_000);
     const term = first.group.consensusState.term;
     cluster.isolate(first);
-    // Decided here, while it still believes that it leads; it can never be committed.
+    // The isolated node decides the expiry while it still believes that it leads. The entry can never be committed.
     const { epoch } = first.app.session(sid(1))!;
     void first.group
       .write(encodeCommand({ type: 'expireSessions', term, sessions: [{ session: sid(1), epoch }] }))

@@ -63,7 +63,7 @@ export function testTerminal(answers?: readonly string[]): TestTerminal {
   };
 }
 
-/** Shorter than usual, so that a leader is there soon. */
+/** The election timeout: shorter than usual, so that a leader is elected soon. */
 export const ELECTION_MS = 500;
 
 interface Joining {
@@ -141,7 +141,7 @@ export class TestCluster extends MemoryCluster<RaftHost, Joining> {
         electionTimeoutMin: ELECTION_MS,
         electionTimeoutMax: ELECTION_MS + 200,
         heartbeatInterval: 100,
-        // A leader that stops at a command has then sent it to all followers.
+        // Without a delay, a leader that stops at a command has already sent it to all followers.
         appendDelay: 0,
       },
       storage: directory === undefined ? defaults.storage : await this.#open(directory),

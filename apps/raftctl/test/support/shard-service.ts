@@ -69,7 +69,7 @@ export class ShardService extends MemoryCluster<ShardHost, Partial<ShardHostOpti
     return this.start(nodeIds(4), { policy });
   }
 
-  /** With an empty directory. */
+  /** Starts a host with an empty directory. */
   async startHost(id: string, initial: 'new' | 'existing', policy: Partial<ShardPolicy> = {}): Promise<void> {
     await this.wipe(id);
     await this.startNode(id, { initial, policy });

@@ -42,7 +42,11 @@ export class Cluster extends LocalCluster {
     return this.adopt(await start({ ...this.options(id), sqlite: BINDING, app: app as SqlApp, ...options }));
   }
 
-  /** `stop` kills such a node. @param command ends with the path of Node. @param migrations see `server.ts`. */
+  /**
+   * Starts a node in its own process, which `stop` kills.
+   * @param command ends with the path of Node.
+   * @param migrations see `server.ts`.
+   */
   async spawn(
     id: string,
     sqlite = BINDING,

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { transformSync } from 'esbuild';
 import { ROOT } from './binding.js';
 
-/** Of two programs with one name, the first counts. */
+/** The text of the pages about SQLite. If two of their programs have the same name, the first counts. */
 export const pages = ['sqlite', 'reference/sqlite']
   .map((page) => readFileSync(`${ROOT}docs/${page}.md`, 'utf8'))
   .join('');

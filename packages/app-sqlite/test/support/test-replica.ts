@@ -34,9 +34,8 @@ export type Call = readonly [name: string, input: unknown];
 const inputOf = ([name, input]: Call): string => encode(input, () => name);
 
 /**
- * A replica on a file, without Raft, so that a test chooses the batches. It does the work of a leader when
- * the test says
- * so. Its date is 2030-01-02T03:04:05.678Z. An app from `asReleased` gets a log of calls.
+ * A replica on a file, without Raft, so that a test chooses the batches. It does the work of a leader when the test
+ * says so. Its date is 2030-01-02T03:04:05.678Z. An app from `asReleased` gets a log of calls.
  */
 export class TestReplica implements AsyncDisposable {
   readonly folder = mkdtempSync(path.join(tmpdir(), 'lol-sqlite-'));
@@ -81,7 +80,7 @@ export class TestReplica implements AsyncDisposable {
       let entries: AppliedCommand[] = [];
       await until(() => (entries = this.evaluate(...calls.slice(results.length))).length > 0, 'a call is evaluated');
       const outcomes = await this.apply(entries);
-      // As a client does, it repeats the calls that a failure at the commit has made stale.
+      // Like a client, this loop repeats the calls that a failure at the commit has made stale.
       results.push(...outcomes.filter((outcome) => outcome !== 'VERSION_PENDING'));
     }
     return results;

@@ -243,7 +243,7 @@ describe('a deploy', () => {
       await cluster.deploy(nested({}, 'second'));
     });
 
-    /** Like a build with 0.4.0, it records no baseline, and keeps none up. */
+    /** Deploys the app like a build with 0.4.0, which neither records nor maintains a baseline. */
     async function deployAsReleased(cluster: Cluster<ReturnType<typeof nested>>, app: DeclaredApp): Promise<void> {
       Object.assign(versionOf(app).manifest, { builds: undefined });
       await cluster.deploy(app);

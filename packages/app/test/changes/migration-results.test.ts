@@ -21,7 +21,7 @@ type Loose<T> = T & Record<string, unknown>;
 type State = Loose<ReturnType<typeof declared>>;
 type Row = Loose<ReturnType<typeof newRow>>;
 
-/** The build has dropped the field `legacy`. Returns the warnings. */
+/** Runs a migration in a build that has dropped the field `legacy`. Returns the warnings. */
 function migrate(migration: Migration<never>, old: () => object = stored, state: () => object = declared): string[] {
   const parts = { name: 'shop', commands: { nothing: () => undefined } } as const;
   const { machine } = new TestLog(defineApp({ ...parts, state: old })).begin();

@@ -34,7 +34,7 @@ describe('the limits that keep a log of calls from ending', () => {
   beforeEach(() => void (folder = mkdtempSync(path.join(tmpdir(), 'lol-limits-'))));
   afterEach(() => rmSync(folder, { recursive: true }));
 
-  /** Only n1 is upgraded. */
+  /** Starts a cluster of two nodes, and upgrades only n1. */
   async function upgrading(heapBytes?: () => number): Promise<SwitchCluster<typeof files>> {
     const cluster = new SwitchCluster(files, 2);
     cluster.replicaOptions = (id) => ({ incidents: new Incidents(path.join(folder, id)), heapBytes: heapBytes?.() });
@@ -44,7 +44,7 @@ describe('the limits that keep a log of calls from ending', () => {
     return cluster;
   }
 
-  /** No restart replays the earlier commands then. */
+  /** Takes a snapshot on each node, so that no restart replays the earlier commands. */
   async function takeSnapshots(cluster: SwitchCluster<typeof files>): Promise<void> {
     await cluster.pass(5_000);
     for (const { group } of cluster.running) await group.takeSnapshot();

@@ -34,7 +34,7 @@ export class SwitchCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
   /** The nodes whose snapshot stores refuse to write. */
   readonly full = new Set<string>();
   readonly lines: string[] = [];
-  /** It has the code from before the upgrade. */
+  /** A client with the code from before the upgrade. */
   readonly client: DeclaredClient<A>;
   hostOptions: Partial<HostOptions> = {};
   replicaOptions = (_id: string): Partial<ReplicaOptions> => ({});

@@ -36,7 +36,7 @@ async function used(app = notes, count = 3): Promise<Cluster> {
 
 const digests = ({ running }: Cluster): Set<number> => new Set(running.map(({ replica }) => replica.machine.digest));
 
-/** Without a check of the replicas since. */
+/** Adds a row on all replicas, and returns before a check has compared them. */
 async function addUnchecked(cluster: Cluster): Promise<void> {
   await cluster.client.commands.add('a');
   await cluster.until(
@@ -119,7 +119,7 @@ describe('the end of a log of calls', () => {
     expect(await cluster.client.status()).not.to.have.property('switchWaitsFor');
   });
 
-  /** Each has its own state before, and one of those afterwards. */
+  /** Expects that the replicas had `states` different states before the switch, and all have one of those after it. */
   async function expectRepair(cluster: Cluster, states: number): Promise<void> {
     await cluster.switched();
     await cluster.until(() => digests(cluster).size === 1, 'the replicas are equal');

@@ -66,7 +66,7 @@ export class AppCluster<A extends DeclaredApp> extends MemoryCluster<Node> {
     }, `${id} leads`);
   }
 
-  /** As if an older build, which lacks these fields, wrote the entries. Call it right after `start`. */
+  /** Drops these fields from entries, as if an older build had written them. Call it right after `start`. */
   beginWithout(...fields: (keyof Extract<Entry, { type: 'fire' }>)[]): void {
     for (const { machine } of this.running.map(({ replica }) => replica)) {
       const apply = machine.apply.bind(machine);

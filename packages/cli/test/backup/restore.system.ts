@@ -15,7 +15,7 @@ import { checkSettings, serve, type Server } from '../../src/node.js';
 import { firstDrop, PotApp, readPot } from '../support/pot-app.js';
 import { PLAIN } from '../support/plain-app.js';
 
-/** Stored on disk, so that the restored state survives a restart. */
+/** An app whose nodes store their data on disk, so that the restored state survives a restart. */
 const POT: NodeApp<{ readonly colour: string }> = {
   ...PLAIN,
   backup: { read: readPot },

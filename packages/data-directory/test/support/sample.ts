@@ -17,7 +17,7 @@ export const MAIN = groupId('main');
 export const IDENTITY = { cluster: clusterId('ab'.repeat(16)), node: nodeId('n1') };
 const N2 = nodeId('n2');
 
-/** In memory if possible, because these tests open and sync hundreds of stores. */
+/** Creates a folder, in memory if possible, because these tests open and sync hundreds of stores. */
 export async function temporaryFolder(): Promise<string> {
   const parent = await access('/dev/shm').then(
     () => '/dev/shm',

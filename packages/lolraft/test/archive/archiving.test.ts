@@ -272,7 +272,7 @@ describe('continuous backup', function () {
     await cluster.loseDisks();
     const before = await names();
     for (const folder of ['n1', 'copy'].map((name) => cluster.path(name))) {
-      // Without the archive, it gets ahead of the old log.
+      // The node runs without the archive, and gets ahead of the old log.
       node = await cluster.start('n1', { folder, backup: undefined });
       for (let i = 0; i < 20; i++) await node.commands.add('other');
       if (folder.endsWith('n1')) await compact(node);

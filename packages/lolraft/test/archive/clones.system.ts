@@ -25,7 +25,7 @@ describe('an archive that a clone writes to', function () {
   for (const hasLinks of [true, false])
     it(`demands a choice, and restores each and the common point, ${hasLinks ? 'with' : 'without'} links`, async () => {
       await using cluster = await new ArchivedCluster().useMembers('n1');
-      // Each stores its log only when it stops, so neither sees the other.
+      // Each clone stores its log only when it stops, so neither sees the other.
       const backup = { ...cluster.backup, logInterval: 3_600_000 };
       const node = await cluster.start('n1', { backup });
       await until(() => isVerified(node), 'the first backup');

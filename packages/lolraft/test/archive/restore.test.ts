@@ -8,7 +8,7 @@ import { defineApp } from '../../src/index.js';
 import { defineReleased } from '../support/released.js';
 import { ArchivedCluster, notes, notesWith } from './support.js';
 
-/** Logs calls. */
+/** The notes app with a log of calls. */
 const oldNotes = (suffix = '') => asReleased(notesWith(suffix));
 
 function damage(file: string): void {

@@ -135,7 +135,7 @@ describe('watch', () => {
     await using service = await Service.of(counter, 1);
     const raft = new RaftClient({ transport: new WsClientTransport(), endpoints: service.addresses, maxWaiting: 1 });
     await using client = new DeclaredClient(counter, raft);
-    // This takes the only stream.
+    // This watch takes the client's only stream.
     const other = new DeclaredClient(counter, raft).watch.count();
     await other.next();
     const watches = [client.watch.count(), client.watch.count(), other];

@@ -119,7 +119,7 @@ describe('the second deploy on a log of calls', function () {
   it('tries a corrected migration only after all members have restarted with it', async () => {
     await using service = await Service.of(v1, 2);
     await service.node.commands.pay('a');
-    // The same source text, as if a function that migrate calls were corrected.
+    // Both builds have the same source text, as if a function that `migrate` calls were corrected.
     const withFees = (fees: number) =>
       defineReleased({ ...v2, previous: v1, migrate: (old) => ({ ...old, migrated: Number(BigInt(fees)) }) });
     await service.deploy(withFees(0.5));

@@ -6,7 +6,7 @@ import { defineApp, start } from '../../src/index.js';
 import { failure, freeMembers, testNodes } from '../support/cluster.js';
 import { defineReleased } from '../support/released.js';
 
-/** Like Valibot, it quotes the value that it refuses. */
+/** A schema that quotes the value that it refuses, as Valibot does. */
 const password = {
   '~standard': {
     version: 1,

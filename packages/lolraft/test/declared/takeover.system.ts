@@ -18,7 +18,7 @@ const second = defineApp({
 });
 type Node = DeclaredNode<typeof first>;
 const IDS = ['n1', 'n2', 'n3'];
-/** On shards, each is in another group. */
+/** Two keys that are in different groups if the app is sharded. */
 const KEYS = ['a', 'z'];
 
 /** A host holds only the calls of its own replicas, and a new service makes its first split in the background. */

@@ -69,7 +69,7 @@ describe('the groups of one node', () => {
 
     await nodes.stop('n1');
     expect(open.size).to.equal(0);
-    // What a crash during the removal leaves.
+    // A crash during the removal would leave the group's folder behind.
     mkdirSync(folder);
     node = await cluster.start('n1', { app, groups: ['anna'] });
     expect(await node.createGroup('anna')).to.equal(false);

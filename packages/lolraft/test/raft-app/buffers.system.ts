@@ -6,7 +6,7 @@ import { type RaftApp, RaftAppClient, RaftClient, start, typedApp, WsClientTrans
 import { failure, freeMembers, testNodes } from '../support/cluster.js';
 
 const POISON = 0xdd;
-/** Around the sizes at which bytes are inline, share a block, fill a batch, and need several frames. */
+/** Payload sizes around those at which bytes are inline, share a block, fill a batch, and need several frames. */
 const SIZES = [8, 256, 3_000, 16 * 1024, 100_000, 300_000];
 const CALLS_PER_SIZE = 12;
 /** Three nodes in one process need seconds for the largest size, and a busy machine several times as long. */

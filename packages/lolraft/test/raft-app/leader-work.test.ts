@@ -9,7 +9,7 @@ const TTL = 1_000;
 type Command = { join: string } | Expiry<string>;
 const codec = jsonCodec<Command, null, null, string[]>();
 
-/** The lines of the reference. No test of it takes a snapshot. */
+/** The example app of the reference. Its snapshots are empty, because no test of it takes one. */
 function orchestrator() {
   const workers = new Map<string, LeaseInfo>();
   let keeper: LeaseKeeper<string>;

@@ -11,7 +11,7 @@ import {
   WsClientTransport,
 } from '../../src/index.js';
 
-/** For tests that need any app. */
+/** A counter, for tests in which the app does not matter. */
 export const counter = defineApp({
   name: 'counter',
   state: () => ({ count: 0 }),
@@ -54,7 +54,7 @@ export function testNodes(): TestNodes {
 }
 
 class TestNodes extends LocalCluster {
-  /** By default the only node of its cluster, on a free port. */
+  /** Starts a node: by default the only one of its cluster, on a free port. */
   async start<A extends DeclaredApp>(app: A, options: Partial<NodeOptions> = {}): Promise<DeclaredNode<A>> {
     return this.adopt(await start({ ...this.options(options.id ?? 'n1'), cluster: 'test', app, ...options }));
   }

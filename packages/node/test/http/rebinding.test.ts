@@ -10,7 +10,7 @@ describe('DNS rebinding', () => {
     await using server = await HttpServer.start({ listen: '127.0.0.1:0', routes: [] });
     for (const host of ['page.example', 'page.example:80', 'localhost.example', '127.0.0.1.example:1', '[x]', '']) {
       for (const browser of browsers) expect(server.mayBeRebound({ ...browser, host }), host).to.equal(true);
-      // Node's fetch sends this header.
+      // Node's fetch sends `sec-fetch-mode` too, so that header does not identify a browser.
       expect(server.mayBeRebound({ host, 'sec-fetch-mode': 'cors' }), host).to.equal(false);
     }
     for (const host of ['localhost', 'LOCALHOST:80', '127.0.0.1:8080', '192.0.2.1', '[::1]', '[::1]:8080'])

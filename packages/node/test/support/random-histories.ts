@@ -8,14 +8,14 @@ const MINUTE = 60_000;
 /** What has really happened in one history. The archive shows only a part of it. */
 export interface Life {
   readonly id: string;
-  /** Undefined for a build that writes no records. */
+  /** The history's name, or undefined for a build that writes no records. */
   readonly name: string | undefined;
   readonly parent: Life | undefined;
   /** The first history of its family. */
   readonly family: string;
-  /** Milliseconds by which its clock is wrong. */
+  /** Milliseconds by which the history's clock is wrong. */
   readonly skew: number;
-  /** The first is its backup. */
+  /** The history's writes, of which the first is its backup. */
   readonly writes: Point[];
   /** Whether a history of the same cluster has begun from it since its last write. */
   isContinued: boolean;

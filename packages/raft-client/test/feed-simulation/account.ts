@@ -3,7 +3,7 @@ import { text } from 'node:stream/consumers';
 import { AppError, type FeedItem, jsonCodec, typedApp } from '@lolraft/raft-core';
 
 export interface Booking {
-  /** Unique in a run. */
+  /** The booking's id, which is unique in a run. */
   readonly id: number;
   readonly amount: number;
 }

@@ -3,7 +3,7 @@ import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { noCoverage, simulateFeed } from './simulate.js';
 
-/** `SEEDS=1..500` runs others. */
+/** The range of seeds. `SEEDS=1..500` selects another range. */
 const [FIRST = 1, LAST = FIRST] = (process.env['SEEDS'] ?? '1..20').split('..').map(Number);
 
 describe('the feed in the simulator', () => {

@@ -14,7 +14,7 @@ import { accountApp, type Applied, codec } from './account.js';
 
 /** Milliseconds for which a consumer's client tries: longer than the faults last. */
 const FEED_TIMEOUT = 100_000;
-/** Of each writer, because some runs have a leader only after the faults. */
+/** The minimum number of writes of each writer, because some runs have a leader only after the faults. */
 const MIN_WRITES = 15;
 /** The last cluster version whose snapshots have no outcomes. Every fifth seed stays at it. */
 const WITHOUT_OUTCOMES = 10;
@@ -122,7 +122,7 @@ class FeedRun {
     return this.#written.signal.aborted && count === this.#applied.length;
   }
 
-  /** @param maxPause The longest milliseconds for which it is away, so that compactions overtake it. */
+  /** @param maxPause The consumer's longest pause in milliseconds. Pauses let compactions overtake it. */
   async #consume(at: 'client' | 'node', maxPause: number): Promise<void> {
     const { options, random, sleep, signal } = this.#world;
     const client = new RaftClient({ ...options, timeout: FEED_TIMEOUT });

@@ -108,7 +108,7 @@ describe("a store in etcd's database", () => {
 
   it('has users in the order of bytes, and keeps them enabled even if etcd cannot check their passwords', async () => {
     const store = Store.empty();
-    // As strings, these two sort in the opposite order.
+    // These two names sort in one order as strings, and in the opposite order as UTF-8 bytes.
     const names = ['\u{1f600}', '\uffee'];
     const machine = { type: 'addUser', user: 'machine', password: null } as const;
     for (const change of [

@@ -100,7 +100,7 @@ describe("etcd's snapshots", () => {
   it('hold one revision, whatever is written while they are read', async () => {
     const post = (method: string, request?: object): Promise<Response> =>
       fetch(`http://${kvs.endpoints[0] ?? ''}/v3/${method}`, { method: 'POST', body: JSON.stringify(request) ?? null });
-    // More than the buffers between server and client hold.
+    // The values exceed what the buffers between server and client hold.
     const value = 'x'.repeat(2 ** 20);
     for (let i = 0; i < 12; i++) await post('kv/put', { key: btoa(`large/${String(i)}`), value });
     const put = (): Promise<Response> => post('kv/put', { key: btoa('changed'), value: btoa('x') });

@@ -280,7 +280,7 @@ describe('a transaction of etcd', () => {
     for (const key of [keyOf(1), B('missing')])
       for (const operand of [{ version: -1 }, { target: 2, mod_revision: -5 }, { target: 4, lease: -1 }]) {
         const outcomes: boolean[] = [];
-        // Equal, greater, less, not equal.
+        // The comparison operators are equal, greater, less and not equal.
         for (const result of [0, 1, 2, 3])
           outcomes.push((await node.txn({ compare: [{ key, result, ...operand }] })).succeeded);
         expect(outcomes).to.deep.equal([false, true, false, true]);

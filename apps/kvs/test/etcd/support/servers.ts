@@ -117,7 +117,7 @@ export async function serveKvs(
 interface EtcdOptions extends ServeOptions {
   /** An existing directory. Default: a new one. */
   readonly dataDir?: string;
-  /** By default the one that is installed. */
+  /** The etcd executable. Default: the installed one. */
   readonly program?: string;
 }
 
@@ -143,7 +143,8 @@ export interface CtlResult {
 /** Runs etcdctl with this text as its standard input. */
 export function etcdctl(endpoints: readonly string[], args: readonly string[], input = ''): Promise<CtlResult> {
   return new Promise((resolve, reject) => {
-    // It gives up after two to five seconds, which a busy machine may need. `get` reads its timeout only from a flag.
+    // etcdctl gives up after two to five seconds, which a busy machine may need. `get` reads its timeout only from a
+    // flag.
     const timeouts = ['--dial-timeout=60s', '--command-timeout=60s'];
     const env = { ...process.env, ETCDCTL_API: '3', ETCDCTL_ENDPOINTS: endpoints.join() };
     const child = spawn('etcdctl', [...timeouts, ...args], { env });

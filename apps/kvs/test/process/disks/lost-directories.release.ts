@@ -26,7 +26,7 @@ for (const storage of STORAGE_NAMES)
       copyDirectory(path.join(folder, 'n3'), path.join(folder, 'older'));
       await cluster.launch('n3');
       await cluster.whenLed();
-      // Otherwise n2 could not detect that n3 starts from an older copy.
+      // n2 must meet the restarted n3, or it could not detect later that n3 starts from an older copy.
       await processes.hasMet(cluster.node('n2'));
       await cluster.kill('n2');
       processes.startStream();

@@ -105,7 +105,7 @@ describe('keys as JSON over HTTP, of a store with shards', function () {
     for (const key of KEYS) expect((await send(1, 'PUT', pathOf(key), 'old'))[0]).to.equal(200);
     let [, page] = await send(1, 'GET', '/v1/keys?limit=5');
     expect(page).to.include({ count: KEYS.length, revision: 0 });
-    // It is in the shard that the first page has begun to read.
+    // This key is in the shard that the first page has begun to read.
     await send(0, 'PUT', pathOf('6/key'), 'new');
     const found = [...page.kvs];
     while (page.next !== undefined) {

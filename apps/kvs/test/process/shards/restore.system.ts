@@ -40,7 +40,7 @@ describe('the restore of a store with shards', function () {
   this.timeout(300_000);
   let folder: string;
   let small: Backup;
-  /** 18 MB: too much to be joined. */
+  /** A backup of 18 MB, which is too large for its shards to be joined. */
   let large: Backup;
 
   before('take the backups', async () => {

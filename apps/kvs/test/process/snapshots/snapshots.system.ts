@@ -48,14 +48,14 @@ describe('snapshots of three processes', function () {
     const others = cluster.nodes.filter((node) => node !== away);
     const now = await Promise.all(others.map((node) => processes.status(node)));
     const last = Math.max(...now.map(({ lastIndex }) => lastIndex));
-    // Wait for both: either may lead when the follower returns.
+    // Both other nodes must compact their logs, because either may lead when the follower returns.
     await processes.compacted(others, last);
     await cluster.launch(away.id);
     await processes.more(30);
     for (const node of cluster.nodes) {
       const short = ({ snapshotIndex, firstIndex, lastIndex }: NodeStatus): boolean =>
         Math.min(snapshotIndex, firstIndex) > WRITES && lastIndex - firstIndex < 500;
-      // While writes go on: the next snapshot is due only once the log has grown by a multiple of the last one.
+      // Writes go on during this wait: a snapshot is due only once the log has grown by a multiple of the last one.
       await cluster.waitForStatus(node.id, 'keeps a short log', short);
     }
     await processes.stopStream();

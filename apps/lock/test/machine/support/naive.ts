@@ -14,7 +14,7 @@ interface ModelObject {
   readonly namespace: string;
   readonly name: string;
   readonly want: Want;
-  /** In the order of arrival. */
+  /** The holders and waiters, in the order of arrival. */
   stakes: ModelStake[];
 }
 

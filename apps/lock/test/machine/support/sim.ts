@@ -306,7 +306,7 @@ class Client {
         this.#next();
         return;
       }
-      // Waits, and gives up now and then.
+      // A queued client keeps waiting, and sometimes cancels its request.
       if (this.#random.chance(0.05)) {
         this.#persist({ type: 'cancel', session, request, floor: request }, decided);
         return;

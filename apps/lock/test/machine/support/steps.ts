@@ -31,7 +31,7 @@ const want: fc.Arbitrary<Want> = fc.oneof(
   { weight: 4, arbitrary: fc.integer({ min: 2, max: 3 }).map((parties): Want => ({ kind: 'barrier', parties })) },
 );
 
-/** Usually no floor; otherwise up to the highest valid one. */
+/** Generates a request floor: usually none, and otherwise one up to the highest valid floor. */
 const floorUpTo = (most: number): fc.Arbitrary<number> =>
   fc.oneof({ weight: 5, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(most) });
 
@@ -52,7 +52,7 @@ function pick(all: Quotas, keys: readonly (keyof Quotas)[]): Quotas {
   return { ...DEFAULT_QUOTAS, ...Object.fromEntries(keys.map((key) => [key, all[key]])) };
 }
 
-/** Usually a token that is currently held. */
+/** Picks a token, usually one that is currently held. */
 function tokenOf(state: Naive, choice: number): number {
   const tokens = state.objects.flatMap(({ stakes }) => stakes.map(({ token }) => token)).filter((token) => token > 0);
   return tokens.length === 0 || choice % 5 === 0 ? 1 + (choice % 40) : (tokens[choice % tokens.length] as number);
@@ -68,7 +68,7 @@ interface Found {
   readonly leaves: readonly RequestId[];
 }
 
-/** Usually an existing stake that matches the predicate. */
+/** Picks an existing stake that matches the predicate, or sometimes none. */
 function pickStake(state: Naive, choice: number, matches: (found: Found) => boolean): Found | undefined {
   const found = state.objects
     .flatMap((object) => object.stakes.map((each) => ({ ...each, name: object.name, namespace: object.namespace })))
@@ -90,7 +90,7 @@ function fresh(state: Naive, id: SessionId): RequestId {
   return requestId(1 + Math.max(member?.floor ?? 0, 0, ...used, ...(member?.over.keys() ?? [])));
 }
 
-/** Usually an existing session. */
+/** Picks a session, usually one that exists. */
 function alive(state: Naive, id: SessionId, choice: number): SessionId {
   const ids = [...state.sessions.keys()];
   return state.sessions.has(id) || choice === 0 ? id : (ids[choice % Math.max(ids.length, 1)] ?? id);

@@ -23,7 +23,7 @@ function valueOf(page: string, name: string): number {
   return values.reduce((sum, value) => sum + value, 0);
 }
 
-/** A busy node may respond late, or with a temporary error. */
+/** Fetches a page with retries, because a busy node may respond late, or with a temporary error. */
 async function textOf(page: string): Promise<string> {
   let text: string | undefined;
   let body = '';

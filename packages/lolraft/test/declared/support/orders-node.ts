@@ -1,4 +1,4 @@
-// Arguments: the id, the folder, and the members as JSON.
+// One node of the orders app. Arguments: the id, the folder, and the members as JSON.
 import { start } from '../../../src/index.js';
 import { orders } from './orders.js';
 

@@ -8,7 +8,7 @@ export interface Order {
   readonly discount: number;
 }
 
-/** It has no option, and its command gives another result each time that it runs. */
+/** An app without options, whose command gives another result each time that it runs. */
 export const orders = defineApp({
   name: 'orders',
   state: () => ({ orders: new Table<string, Order>() }),

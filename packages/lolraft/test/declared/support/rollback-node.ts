@@ -13,7 +13,7 @@ const signalled = once(process, 'SIGTERM');
 const node = await start({ id, folder, members: JSON.parse(members), app });
 console.log(`${build} build has counted ${await node.commands.add(undefined, { timeout: 120_000 })}`);
 await signalled;
-// The node has begun this already. A program's last request arrives at some time after it.
+// The node has begun to drain already. A program's last request may arrive at any time after that.
 await node.raft.host.drain();
 const first = await node.commands.add();
 const [second] = await Promise.all([node.commands.add(), node.close()]);

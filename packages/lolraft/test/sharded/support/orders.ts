@@ -3,7 +3,7 @@ import { shardApp } from '@lolraft/sharding/declared';
 import { defineApp, Table } from '../../../src/index.js';
 import type { Order } from '../../declared/support/orders.js';
 
-/** It has no option, and its command gives another result each time that it runs. */
+/** An app without options, whose command gives another result each time that it runs. */
 const app = defineApp({
   name: 'orders',
   state: () => ({ orders: new Table<[string, string], Order>() }),
