@@ -190,9 +190,11 @@ describe('groups, with processes that are killed', function () {
     await Promise.all(IDS.map((id) => nodes.processes.kill(id)));
     nodes.processes.wipe('n1');
     await nodes.launchAll();
+    // Until n1 has rejoined the cluster, it refuses the backup, because n2 has data.
+    await nodes.runs('n1', 'main');
     for (const { code, said } of await Promise.all([first, nodes.raftctl('init', '--from', backup)])) {
       expect(code, said).not.to.equal(0);
-      expect(said).to.include('missing groups: bert').and.to.include('empty directories');
+      expect(said, said).to.include('missing groups: bert').and.to.include('empty directories');
     }
     expect(await nodes.expects('failure', 'status')).to.include('the restore lacks group bert');
     expect(await nodes.expects('failure', 'complete-restore')).to.match(/these groups: bert$[^]*--yes/m);
