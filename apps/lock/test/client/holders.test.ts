@@ -152,7 +152,7 @@ describe('the calls of one client', () => {
     expect(grants).to.deep.equal([]);
     await cluster.done(Promise.all([first.release(), ...calls]));
     expect(grants).to.deep.equal(upTo(5));
-    // The floor has passed the campaign: only that, and the other client's two requests, are still stored.
+    // The session's floor has passed the campaign, whose request stays stored, as do the other client's two.
     await cluster.done(pass(client.acquire('y'), [], 0));
     expect(await cluster.done(client.quotas())).to.include({ requests: 3 });
     await cluster.done(chief.resign());

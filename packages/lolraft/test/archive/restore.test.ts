@@ -64,7 +64,7 @@ describe('a restore from an archive', function () {
     await until(async () => (await cluster.backups()).length > 1, 'another backup');
     await cluster.loseDisks();
     expect(await cluster.restored({ at })).to.deep.equal(rows);
-    // The clock goes back, which brings a backup.
+    // Earlier dates in the names of the older backups simulate a clock that went back.
     for (const { name, date } of (await cluster.backups()).slice(0, -1))
       renameSync(cluster.path('archive', name), cluster.path('archive', name.replace(`-${date}-`, '-1000-')));
     await rejects(cluster.restored({ at }), /dates .* are out of order from entry \d+ to \d+/);
