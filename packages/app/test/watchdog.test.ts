@@ -56,7 +56,7 @@ describe("the watchdog's thread", function () {
     const folder = mkdtempSync(path.join(tmpdir(), 'lol-watchdog-'));
     const file = path.join(folder, 'running-call.json');
     const watchdog = Watchdog.shared;
-    const names = { node: 'n1', group: 'main', what: 'the command a', code: 'a' };
+    const names = { node: 'n1', prefix: 'n1', group: 'main', what: 'the command a', code: 'a' };
     const subject: Subject = {
       ...names,
       id: watchdog.newId(),

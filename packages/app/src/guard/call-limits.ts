@@ -47,7 +47,7 @@ interface RunningCall extends WatchedCall {
 }
 
 interface CallLimitsDeps {
-  readonly host: Pick<AppHost, 'node' | 'group' | 'signal' | 'threadCalls' | 'entryChecksum'>;
+  readonly host: Pick<AppHost, 'node' | 'clusterName' | 'group' | 'signal' | 'threadCalls' | 'entryChecksum'>;
   /** The time limits in force. They change when a log of calls ends. */
   readonly limits: () => CheckedTimeLimits;
   readonly incidents: Incidents;
@@ -66,7 +66,7 @@ export const refusals = new WeakMap<object, Refusal>();
  *   can fail a timer or end a watch, which would otherwise end a process after each refusal. See `Incidents`.
  */
 export class CallLimits {
-  readonly #deps: Omit<CallLimitsDeps, 'host'> & Pick<AppHost, 'node' | 'group'>;
+  readonly #deps: Omit<CallLimitsDeps, 'host'> & Pick<AppHost, 'node' | 'clusterName' | 'group'>;
   readonly #watchdog = Watchdog.shared;
   #subjects: Partial<Record<LimitedCall['kind'], Map<string, Subject>>> = {};
   /** The limits that `#subjects` have. */
@@ -77,7 +77,7 @@ export class CallLimits {
   #checksumOf: AppHost['entryChecksum'];
 
   constructor({ host, limits, incidents }: CallLimitsDeps) {
-    this.#deps = { node: host.node, group: host.group, limits, incidents };
+    this.#deps = { node: host.node, clusterName: host.clusterName, group: host.group, limits, incidents };
     this.#currentCalls = host.threadCalls?.(NOTICE);
     this.#checksumOf = host.entryChecksum?.bind(host);
     // The schemas and the thread outlive the node, and must keep neither it nor its keys.
@@ -228,12 +228,13 @@ export class CallLimits {
     const byName = (this.#subjects[kind] ??= new Map<string, Subject>());
     const known = byName.get(name);
     if (known !== undefined) return known;
-    const { node, group, incidents } = this.#deps;
+    const { node, clusterName, group, incidents } = this.#deps;
     const { limit } = KINDS[kind];
     const subject: Subject = {
       id: this.#watchdog.newId(),
       peers: this.#peers.id,
       node,
+      prefix: clusterName === undefined ? node : `${clusterName}/${node}`,
       group,
       isQuery: kind === 'query',
       what: describeCall(kind, name) + (group === DEFAULT_GROUP || kind === 'schema' ? '' : ` in group ${group}`),

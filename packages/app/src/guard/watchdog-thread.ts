@@ -32,8 +32,9 @@ export interface Subject {
   readonly id: number;
   /** See `Peers.id`. */
   readonly peers: number;
-  /** The node's id, which begins each line that the thread prints. */
   readonly node: string;
+  /** The cluster's name, if known, and the node's id. It begins each line that the thread prints. */
+  readonly prefix: string;
   readonly group: string;
   /** The subject's name in messages, such as "the command pay". */
   readonly what: string;
@@ -86,7 +87,7 @@ export interface ThreadData {
 export function printCall({ subject, index, checksum }: WatchedCall, text: string, frames = ''): void {
   // The format is that of `entryName`, which the thread cannot import.
   const suffix = checksum === undefined ? '' : ` (checksum ${checksum.toString(16).padStart(8, '0')})`;
-  const line = `${subject.node}: ${subject.what}${index === 0 ? '' : ` at index ${index}${suffix}`} ${text}`;
+  const line = `${subject.prefix}: ${subject.what}${index === 0 ? '' : ` at index ${index}${suffix}`} ${text}`;
   try {
     process.getBuiltinModule('node:fs').writeSync(2, `${line}: see docs/bugs.md${frames}\n`);
   } catch {

@@ -170,7 +170,8 @@ export interface NodeOptions extends Pick<HostOptions, 'consensus' | 'compaction
   readonly endOnSignals?: boolean;
   /**
    * A function, `console` or a pino logger. It gets each warning and error of the node as one line of text, even with a
-   * stack. Control characters are escaped, such as `\u{1b}`. Default: prints to standard error.
+   * stack. Control characters are escaped, such as `\u{1b}`. Default: prints to standard error, after
+   * `CLUSTER/ID: `.
    */
   readonly log?: (line: string) => void;
 }

@@ -136,7 +136,7 @@ const RULES: Rules = {
 export function readStartOptions<Input extends Partial<Record<keyof Rules | 'log', unknown>>>(
   input: (Input & Record<Exclude<keyof Input, keyof Rules | 'log'>, never>) | undefined,
 ): CheckedOptions & Pick<AppOptions, 'groups'> & { readonly app: Input['app'] } {
-  const log = readLog(input?.log, (line) => console.error(`${String(input?.id)}: ${line}`));
+  const log = readLog(input?.log, (line) => console.error(`${String(input?.cluster)}/${String(input?.id)}: ${line}`));
   const rules: OptionRules<NodeOptions & AppOptions, CheckedOptions & AppOptions> = { ...RULES, log: () => log };
   const options = { ...readOptions('start', input, rules, { warn: log, only: true }), log };
   checkHostSettings(options);

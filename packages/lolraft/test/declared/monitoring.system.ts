@@ -155,7 +155,7 @@ describe('a failed watchdog thread', () => {
   it('is a warning until the thread is replaced', async () => {
     const warning = appNotes(hostApp(app)).find(({ kind }) => kind === 'watchdog')!;
     const watchdog = Watchdog.shared;
-    const names = { node: 'n1', group: 'main', what: 'the command a', code: 'a' };
+    const names = { node: 'n1', prefix: 'n1', group: 'main', what: 'the command a', code: 'a' };
     const subject = {
       ...names,
       id: watchdog.newId(),

@@ -1,5 +1,6 @@
 import { diagnose, withAdvice, statusesOf, type NodeResponse, survey } from '@lolraft/raft-client/internal';
 import { RaftClient } from '@lolraft/raft-client';
+import { fetchClusterName } from '@lolraft/raft-client/client/internal';
 import {
   type CallOptions,
   type ClientConnection,
@@ -32,6 +33,8 @@ const REQUEST_GRACE = 1_000;
 
 export interface InitResult {
   readonly clusterId: string;
+  /** The name of a cluster that existed already, which may be another app's. Undefined if its node states none. */
+  readonly name?: string | undefined;
   /** Whether this command has created the cluster. */
   readonly created: boolean;
   /** Whether the cluster is known to have begun with a backup. */
@@ -82,6 +85,8 @@ export class ClusterInit {
   /** Whether a node of the new cluster lacks its app's first state, for which `status` would fail. */
   #isMigrating = false;
   #members: readonly ObservedMember[] = [];
+  /** The address of the node whose status has shown the cluster. */
+  #holderAddress = '';
   /** The nodes at which the last search has found a cluster. */
   holders: readonly string[] = [];
 
@@ -107,7 +112,19 @@ export class ClusterInit {
       if (problemSince === undefined || performance.now() - problemSince >= ELECTION_TIME) this.#noteProblem();
       return false;
     });
-    return this.#result !== undefined && isServing() ? this.#result : this.#afterTimeout();
+    const result = this.#result !== undefined && isServing() ? this.#result : this.#afterTimeout();
+    return result.created ? result : { ...result, name: await this.#fetchName() };
+  }
+
+  /** Fetches the name of the cluster that was found. It exists either way, so a failure causes only a warning. */
+  async #fetchName(): Promise<string | undefined> {
+    try {
+      return await this.#connected(this.#holderAddress, AbortSignal.timeout(SURVEY_TIMEOUT_MS), fetchClusterName);
+    } catch (error) {
+      if (!(error instanceof RaftError)) throw error;
+      this.#call.terminal.note(`raftctl: warning: the cluster's name is not known, because ${error.message}`);
+      return undefined;
+    }
   }
 
   /** Resolves once a member has accepted the request, or a cluster is found. */
@@ -166,6 +183,7 @@ export class ClusterInit {
     this.holders = [...new Set(statuses.map(({ id }) => id))];
     const status = statuses.find(({ leader }) => leader !== undefined) ?? statuses[0];
     if (status === undefined) return;
+    this.#holderAddress = answers.find((each) => 'status' in each && each.status === status)?.endpoint ?? '';
     const { clusterId, leader, lastIndex, membership } = status;
     const creator = [...this.#unconfirmed.values()].find((node) =>
       membership.members.some(({ store }) => store === node.store),

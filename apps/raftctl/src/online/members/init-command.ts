@@ -36,17 +36,19 @@ Never run it from a start script: after a loss of all directories it would creat
 nodes find a backup of theirs in their archive.
 `;
 
-function linesOf({ clusterId, created, restored, repeated, leader, members, groups = 0 }: InitResult): string[] {
+function linesOf({ clusterId, name, created, restored, repeated, leader, members, groups = 0 }: InitResult): string[] {
   const state = created || repeated ? `is created${restored ? ' from a backup' : ''}` : 'exists already';
   const lead = leader === undefined ? 'no leader is known yet: see "raftctl status"' : `${leader} leads`;
   const line = `cluster ${clusterId} ${state}: ${members.join(', ')}; ${lead}`;
   const ofGroups = groups === 0 ? [] : [`${groups} ${groups === 1 ? 'group is' : 'groups are'} restored beside main`];
-  if (created || !restored) return [line, ...ofGroups];
+  const ofName = name === undefined ? [] : [`its name is ${JSON.stringify(name)}`];
+  if (created || !restored) return [line, ...ofName, ...ofGroups];
   if (repeated) return [line, ...ofGroups, 'an earlier run has restored it, and any writes since then are kept'];
   return [
     line,
     'it began with a backup earlier, and nothing was restored now. To restore again, start every member with an ' +
       'empty data directory',
+    ...ofName,
   ];
 }
 
