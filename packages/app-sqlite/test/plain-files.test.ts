@@ -10,7 +10,7 @@ import { expect } from 'chai';
 import fc from 'fast-check';
 import { defineApp } from 'lolraft';
 import { sqlite, type SqlValue } from '../src/index.js';
-import { exportFile } from '../src/internal.js';
+import { exportApp } from '../src/internal.js';
 import { Connection } from '../src/sql/binding.js';
 import { toBlob } from '../src/sql/cells.js';
 import { importFile } from '../src/plain/import-file.js';
@@ -42,9 +42,12 @@ describe('a plain SQLite file', () => {
     return test;
   }
 
+  const exportTo = (file: string, pieces: readonly unknown[]) =>
+    exportApp(Readable.from(pieces), { file, sqlite: BINDING, position: { index: 1, term: 1 } });
+
   async function exported({ replica }: TestReplica): Promise<string> {
     const target = newPath();
-    await exportFile(Readable.from([await textOf(replica.machine.snapshot())]), target, BINDING);
+    await exportTo(target, [await textOf(replica.machine.snapshot())]);
     return target;
   }
 
@@ -271,9 +274,7 @@ describe('a plain SQLite file', () => {
     );
     await test.batch(['add', 1]);
     for (const pieces of [[await textOf(test.replica.machine.snapshot())], [Buffer.from('{}\n')], []])
-      expect(await exportFile(Readable.from(pieces), newPath(), BINDING).catch(String)).to.include(
-        'no SQLite database',
-      );
+      expect(await exportTo(newPath(), pieces).catch(String)).to.include('no SQLite database');
   });
 
   it('may have a table whose name only resembles that of a shadow table', async () => {

@@ -33,20 +33,6 @@ export interface ExportOptions {
   readonly toJson?: ToJson | undefined;
 }
 
-/**
- * The form of `exportApp` that raftctl calls up to 0.4.0.
- * @returns the number of timers and effects, which that raftctl can import only with `--tasks-from`.
- */
-export async function exportFile(
-  snapshot: AsyncIterable<Uint8Array>,
-  file: string,
-  sqlite: string,
-  toJson?: ToJson,
-): Promise<number> {
-  const { timers, effects } = await exportApp(snapshot, { file, sqlite, toJson, position: { index: 1, term: 1 } });
-  return timers + effects;
-}
-
 /** Writes a snapshot to a plain SQLite file, with its timers, effects and idempotency keys. @throws {RaftError} */
 export async function exportApp(
   snapshot: AsyncIterable<Uint8Array>,
