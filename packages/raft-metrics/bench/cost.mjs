@@ -9,7 +9,7 @@ import { MemoryNetwork } from '@lolraft/raft-testkit';
 import { MemoryStorage } from '@lolraft/storage-memory';
 import { WsTransport } from '@lolraft/transport-ws';
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 
 const CALLS = Number(process.env.CALLS ?? 50_000);
 const ROUNDS = Number(process.env.ROUNDS ?? 9);

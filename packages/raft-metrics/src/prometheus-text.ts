@@ -4,7 +4,7 @@ import type { MetricFamily, MetricSource } from './family.js';
 type LabelValues = Readonly<Record<string, string | number | undefined>>;
 
 /**
- * The present metrics in the text format of Prometheus, version 0.0.4. It needs no `prom-client`, which with its
+ * The present metrics in the text format of Prometheus, version 0.0.4. It needs no client library, which with its
  * dependencies is too large for the default install of `lolraft`.
  */
 export function prometheusText(source: MetricSource): string {

@@ -1,7 +1,7 @@
 import { Events, type HostEvents, type RaftHost } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Counter, type OpenMetricsContentType, Registry } from 'prom-client';
+import { Counter, type OpenMetricsContentType, Registry } from '@prometheus-io/client';
 import { ALL_METRICS, HostMetrics, METRICS } from '../src/index.js';
 import { PrometheusMetrics } from '../src/prometheus/index.js';
 import { Cluster, payload } from './support/cluster.js';

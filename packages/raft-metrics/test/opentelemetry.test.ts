@@ -8,7 +8,7 @@ import {
 } from '@opentelemetry/sdk-metrics';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { ALL_METRICS, METRICS } from '../src/index.js';
 import { OpenTelemetryMetrics } from '../src/opentelemetry/index.js';
 import { nameOf, unitOf } from '../src/opentelemetry/names.js';
@@ -46,7 +46,7 @@ describe('metrics through a meter of OpenTelemetry', function () {
     for (const metric of ALL_METRICS) expect(nameOf(metric)).to.match(/^lol\.raft\.[a-z_]+[a-z]$/);
   });
 
-  it('match those of prom-client, and get the same names from a Prometheus exporter', async () => {
+  it('match those of the Prometheus client, and get the same names from a Prometheus exporter', async () => {
     await using cluster = await Cluster.start();
     const reader = new PullReader();
     const provider = new MeterProvider({ readers: [reader] });
@@ -81,7 +81,7 @@ describe('metrics through a meter of OpenTelemetry', function () {
     const reported = new Scrape(await registry.metrics());
     for (const [name, family] of exported) {
       const same = reported.families.get(name);
-      expect(same, `${name} in prom-client`).to.not.equal(undefined);
+      expect(same, `${name} in the Prometheus client`).to.not.equal(undefined);
       expect(family.type, name).to.equal(same?.type);
     }
     const absent = [...reported.families].filter(([name, { series }]) => series.length > 0 && !exported.has(name));

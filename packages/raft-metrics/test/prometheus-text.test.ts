@@ -1,11 +1,11 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { type MetricFamily, prometheusText } from '../src/index.js';
 import { PrometheusMetrics } from '../src/prometheus/index.js';
 
 describe('metrics as text', () => {
-  it('have the lines that prom-client gives', async () => {
+  it('have the lines that the Prometheus client gives', async () => {
     const about = { unit: undefined, help: 'A \\ and a\nline.', labels: ['peer'] };
     const labels = { peer: 'a"b\\c\n' };
     const families: MetricFamily[] = [

@@ -1,7 +1,7 @@
 import { nodeId } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { ALL_METRICS, METRICS } from '../src/index.js';
 import { PrometheusMetrics } from '../src/prometheus/index.js';
 import { Cluster, CountingApp, type Node, payload } from './support/cluster.js';
@@ -92,7 +92,7 @@ async function allApplied(cluster: Cluster): Promise<void> {
   );
 }
 
-describe('metrics in a registry of prom-client', function () {
+describe('metrics in a registry of the Prometheus client', function () {
   it('track a cluster through writes, reads, a leader change and snapshots', async () => {
     await using cluster = await Cluster.start({ compaction: { trailingEntries: 0, keep: 1 } });
     const { leader, followers, all } = await watch(cluster);

@@ -13,7 +13,7 @@ import {
 import { VirtualClock } from '@lolraft/raft-testkit';
 import { expect } from 'chai';
 import { afterEach, beforeEach, describe, it } from 'mocha';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import type { MetricsSample } from '../src/client/index.js';
 import { SampleDecoder } from '../src/protocol/sample-decoder.js';
 import { ALL_METRICS, CountedMetrics, type MetricSource } from '../src/index.js';

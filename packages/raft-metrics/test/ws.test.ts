@@ -1,7 +1,7 @@
 import { WsTransport } from '@lolraft/transport-ws';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { PrometheusMetrics } from '../src/prometheus/index.js';
 import { Cluster, payload } from './support/cluster.js';
 import { Scrape } from './support/exposition.js';

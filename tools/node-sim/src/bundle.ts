@@ -19,7 +19,7 @@ const EXTERNAL = [
   'bufferutil',
   'utf-8-validate',
   'pino',
-  'prom-client',
+  '@prometheus-io/client',
   '@grpc/*',
   'grpc-health-check',
   'esbuild',

@@ -10,7 +10,7 @@ const EXTERNAL = [
   'bufferutil',
   'utf-8-validate',
   'pino',
-  'prom-client',
+  '@prometheus-io/client',
   '@aws-sdk/*',
   '@smithy/*',
   '@grpc/*',

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { readFileSync } from 'node:fs';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { PrometheusMetrics } from '@lolraft/raft-metrics/prometheus';
 import { lockMetricSource } from '../../src/index.js';
 import { LOCK_METRICS } from '../../src/service/index.js';

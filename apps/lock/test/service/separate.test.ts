@@ -3,7 +3,7 @@ import { lockErrorCode, MAX_OPERATIONS } from '@lolraft/lock-client/internal';
 import { NotLeaderError } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { PrometheusMetrics } from '@lolraft/raft-metrics/prometheus';
 import { lockMetricSource } from '../../src/index.js';
 import { Cluster, type Node, sessionOf } from './support/cluster.js';

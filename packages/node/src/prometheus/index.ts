@@ -2,7 +2,7 @@ import type { Route } from '../http/route.js';
 import type { RaftHost } from '@lolraft/raft-core';
 import type { MetricSource } from '@lolraft/raft-metrics';
 import { PrometheusMetrics } from '@lolraft/raft-metrics/prometheus';
-import { collectDefaultMetrics, Registry } from 'prom-client';
+import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 
 /** `/metrics` for Prometheus. Has process metrics from the start, and host metrics once a host is attached. */
 export class MetricsPage implements Disposable {
