@@ -24,16 +24,17 @@ describe('clusters on one machine are told apart', function () {
   it('in the default log of a process with both', async () => {
     const source = `
       import { defineApp, start } from ${JSON.stringify(import.meta.resolve('lolraft'))};
-      const app = defineApp({ name: 'counter', state: () => ({}), commands: { nothing() {} } });
+      const app = defineApp({ name: 'counter', state: () => ({}), commands: { parse: () => JSON.parse('') } });
       for (const cluster of ['shop', 'billing']) {
         const members = { n1: 'ws://127.0.0.1:0' };
-        const node = await start({ id: 'n1', cluster, members, storage: 'memory', app, misspelled: true });
+        const node = await start({ id: 'n1', cluster, members, storage: 'memory', app });
+        await node.commands.parse().catch(({ code }) => console.log(code));
         await node.close();
       }
     `;
     const { stderr } = await node('--input-type=module', '--eval', source);
     expect(stderr)
-      .to.match(/^shop\/n1: .*misspelled/m)
-      .and.match(/^billing\/n1: .*misspelled/m);
+      .to.match(/^shop\/n1: .*parse/m)
+      .and.match(/^billing\/n1: .*parse/m);
   });
 });
