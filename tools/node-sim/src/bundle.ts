@@ -102,6 +102,7 @@ export async function bundle(): Promise<string> {
       joinLimit,
       probe(WATCHDOG, 'Watchdog'),
       probe(/app.dist.src.host.replica\.js$/, 'Replica'),
+      probe(/app-sqlite.dist.src.sql.binding\.js$/, 'Connection'),
       probe(/sharding.dist.src.group.shard-app\.js$/, 'ShardApp'),
     ],
     logLevel: 'error',

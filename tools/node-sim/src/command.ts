@@ -2,7 +2,9 @@
 import './runtime/globals.js';
 import './runtime/files.js';
 import { parseArgs } from 'node:util';
+import { queryObjects } from 'node:v8';
 import { simulate } from './simulate.js';
+import { World } from './world/world.js';
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean', default: false } as const;
@@ -12,6 +14,7 @@ const { values } = parseArgs({
     trace: flag,
     twice: flag,
     list: flag,
+    leaks: flag,
     scenario: text,
     service: text,
     fault: text,
@@ -29,7 +32,7 @@ const { values } = parseArgs({
     end: text,
   },
 });
-const { seeds: ranges, trace, twice, list, ...choices } = values;
+const { seeds: ranges, trace, twice, list, leaks, ...choices } = values;
 
 const counts = new Map<string, number>();
 
@@ -63,6 +66,7 @@ async function main(): Promise<void> {
   const seeds = ranges.split(',').flatMap(seedsOf);
   let failed = 0;
   for (const seed of seeds) if (!(await passes(seed))) failed++;
+  if (leaks) console.log(`seeds still in memory: ${queryObjects(World, { format: 'count' })}`);
   if (list) console.log(`covered: ${JSON.stringify(Object.fromEntries(counts))}`);
   console.log(`${seeds.length - failed} passed, ${failed} failed`);
   process.exitCode = failed === 0 ? 0 : 1;

@@ -5,6 +5,7 @@ import { resetRowCache } from '@lolraft/app/internal';
 import { eventLoop } from '@lolraft/raft-testkit/internal';
 import { real } from './runtime/globals.js';
 import { SCENARIOS } from './scenarios.js';
+import { closeConnections } from './world/probes.js';
 import { type SeedOptions, World, WorldProcess } from './world/world.js';
 
 /** A seed that takes more steps hangs. */
@@ -39,6 +40,7 @@ export async function simulate(options: SeedOptions): Promise<SeedResult> {
   // Node reports unhandled rejections only between its turns.
   await new Promise((resolve) => real.setImmediate(resolve));
   process.off('unhandledRejection', escaped).off('uncaughtException', escaped);
+  closeConnections();
   rmSync(world.folder, { recursive: true });
   if (!(isDone as boolean)) world.fail('no progress: the seed does not end');
   const { violation } = kernel;

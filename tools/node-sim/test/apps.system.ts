@@ -1,5 +1,6 @@
+import { expect } from 'chai';
 import { describe, it } from 'mocha';
-import { expectToPass } from './support/command.js';
+import { expectToPass, simulate } from './support/command.js';
 
 describe('apps that a seed draws in the simulation', function () {
   this.timeout(300_000);
@@ -15,6 +16,10 @@ describe('apps that a seed draws in the simulation', function () {
   it('count no row as changed that a command only reads', () => {
     expectToPass('--scenario apps --seeds 63', { 'command scan': 1, 'applied: (s) => (s.x = new Table(rows))': 1 });
     expectToPass('--scenario apps --service memory --actions fault --seeds 22', { 'command scan': 1, switch: 1 });
+  });
+
+  it('leave no seed in memory', () => {
+    expect(simulate('--scenario apps --service sqlite --leaks --seeds 1..3')).to.include('seeds still in memory: 0');
   });
 
   it('equal plain SQLite, and repeat their traces', () => {

@@ -1,4 +1,4 @@
-// The bundle wraps three classes of the product in these functions, so that checks reach objects that `start` hides.
+// The bundle wraps classes of the product in these functions, so that checks reach objects that `start` hides.
 import type { Replica, Watchdog } from '@lolraft/app/internal';
 import type { ShardableApp, ShardApp } from '@lolraft/sharding';
 import { type Runtime, runtime } from '../runtime/current.js';
@@ -49,4 +49,30 @@ export function probeShardApp(Base: typeof ShardApp): typeof ShardApp {
       probes.get(runtime())?.shard?.(this, parameters[0]);
     }
   };
+}
+
+interface Closable {
+  close(): void;
+}
+
+const openConnections = new Set<Closable>();
+
+/** Tracks the connections to SQLite that are open, for `closeConnections`. */
+export function probeConnection(Base: new (...parameters: unknown[]) => Closable): typeof Base {
+  return class extends Base {
+    constructor(...parameters: unknown[]) {
+      super(...parameters);
+      openConnections.add(this);
+    }
+
+    override close(): void {
+      openConnections.delete(this);
+      super.close();
+    }
+  };
+}
+
+/** Closes the connections that a seed has left open. The binding keeps their SQL functions, and so the whole seed. */
+export function closeConnections(): void {
+  for (const connection of openConnections) connection.close();
 }
