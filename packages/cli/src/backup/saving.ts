@@ -7,7 +7,7 @@ import { table } from '../client/table.js';
 import { processTerminal, type Terminal } from '../client/terminal.js';
 import type { RaftClient } from '@lolraft/raft-client';
 import { isBeginning, phaseOf, requestStatus, saveGroup } from '@lolraft/raft-client/internal';
-import { InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
+import { AbortedError, InvalidArgumentError, type SnapshotPart } from '@lolraft/raft-core';
 import { SURVEY_TIMEOUT_MS } from '@lolraft/raft-core/client/internal';
 import { warnOfUnknownOptions } from '@lolraft/raft-core/internal';
 import type { SnapshotCollector, SnapshotCollectorOptions, StateReader } from './app-backup.js';
@@ -109,7 +109,8 @@ const TERMINATION_SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 export class Interruption implements Disposable {
   readonly #controller = new AbortController();
   readonly #end = (signal: NodeJS.Signals): void => {
-    this.#controller.abort(signal);
+    // `throwIfAborted` throws the reason, which must be an error that the command can report.
+    this.#controller.abort(new AbortedError('not_applied', signal));
   };
 
   constructor() {

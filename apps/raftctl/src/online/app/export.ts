@@ -15,7 +15,7 @@ import {
   writeAtomically,
 } from '@lolraft/cli/backup/internal';
 import { isArchive, warnIfNotLocal } from '@lolraft/node/internal';
-import { AbortedError, InvalidArgumentError } from '@lolraft/raft-core';
+import { InvalidArgumentError } from '@lolraft/raft-core';
 import { openResource } from '@lolraft/raft-core/internal';
 import type { Call, OnlineCall } from '../../command.js';
 import { journalOf } from '../sqlite-journal.js';
@@ -92,7 +92,7 @@ async function write(
   const onDifference = (text: string): void => void differences.push(text);
   async function* bytes(folder: string): AsyncGenerator<Uint8Array, void> {
     for await (const piece of read({ folder, openApp, onProgress, onPoint, warn, onDifference, signal })) {
-      if (signal.aborted) throw new AbortedError('not_applied', signal.reason);
+      signal.throwIfAborted();
       yield piece;
     }
   }
