@@ -212,10 +212,17 @@ describe('raftctl and the groups of a node that is down', function () {
     await node('n1').leaveGroup('moved');
     await cluster.stop('n2');
     await startSuccessor();
-    for (const { code, text: said } of [await raftctl('remove', 'n2', '--yes', '--force'), await replace()]) {
+    const results = [await raftctl('remove', 'n2', '--yes', '--force'), await replace()];
+    for (const words of [
+      ['replace', 'n2'],
+      ['renew', 'n2'],
+      ['change', 'renew n2'],
+    ])
+      results.push(await raftctl(...words));
+    for (const { code, text: said } of results) {
       expect(code, said).to.equal(1);
       expect(said).to.match(
-        /n2 does not respond, and may have the only copy of 2 groups \(moved, solo\).*--drop-groups/,
+        /n2 does not respond.* may have the only copy of these groups: moved, solo\..*--drop-groups/,
       );
     }
     expect(await hostsOf('main', 'all')).to.deep.equal(['n1,n2,n3', 'n1,n2,n3']);

@@ -3,7 +3,8 @@
 //
 // 1. A node leaves `main` last. After a failure it is still a node of the cluster, and the command can be repeated.
 // 2. Nothing is changed if the node that is to be removed has the only copy of a group. The same holds if it does
-//    not respond and may have that copy, unless the operator gives the group up.
+//    not respond and may have that copy, unless the operator gives the group up. A renewal counts as a removal there,
+//    because the node can then return only with an empty directory.
 // 3. A successor joins `main` first, because only then does it run groups.
 // 4. The groups are listed again until none is left, because nodes may create groups meanwhile.
 import type { RaftClient } from '@lolraft/raft-client';
@@ -27,6 +28,11 @@ const CONCURRENT_CHANGES = 8;
 /** The changes for each group other than `main`. */
 export type GroupChanges = ReadonlyMap<string, readonly MemberChange[]>;
 
+/** Whether the change permanently retires a member id or a data directory. */
+export function isIrreversible({ type }: MemberChange): boolean {
+  return type === 'remove' || type === 'replace' || type === 'renew';
+}
+
 function concernsAllGroups({ type }: MemberChange): boolean {
   return type === 'remove' || type === 'replace' || type === 'move';
 }
@@ -42,13 +48,14 @@ export async function planOtherGroups(
 ): Promise<GroupChanges | undefined> {
   const { client, endpoints, namedGroup } = call;
   const ofNodes = changes.filter(concernsAllGroups);
-  if (namedGroup !== undefined || ofNodes.length === 0) return undefined;
+  const leaving = changes.filter(isIrreversible).map(({ id }) => id);
+  if (namedGroup !== undefined || ofNodes.length + leaving.length === 0) return undefined;
   const { running, stopped } = await findAllGroups(client, endpoints);
   const [node] = running.get(DEFAULT_GROUP) ?? [];
   if (node === undefined || !(await hasGroupsOption(client, node))) return undefined;
   running.delete(DEFAULT_GROUP);
-  const leaving = ofNodes.flatMap(({ type, id }) => (type === 'move' ? [] : id));
   if (!dropsGroups) await (await import('./silent-groups.js')).refuseSilentGroups(client, leaving, running);
+  if (ofNodes.length === 0) return undefined;
   const named = new Set<string>(ofNodes.map(({ id }) => id));
   const removed = new Set<string>(ofNodes.flatMap(({ type, id }) => (type === 'remove' ? id : [])));
   const stranded = [...stopped].flatMap(([group, nodes]) =>
@@ -66,7 +73,7 @@ export async function planOtherGroups(
     throw new RaftError(
       'QUORUM_AT_RISK',
       `no other node has a running voter of ${groupsText(stranded)}, so nothing was changed: ` +
-        'first call joinGroup on another node, or end the group by removeGroup',
+        'first call joinGroup on another node, or end the group by deleteGroup',
     );
   return plan;
 }

@@ -89,6 +89,7 @@ export function changeCommands(calls: Calls): Command[] {
     changeCommand('renew', 'take a member back that has lost its data directory')
       .argument('<id>')
       .option('--voter', AS_VOTER)
+      .option('--drop-groups', DROP_GROUPS)
       .action(calls.online(renewHost)),
     changeCommand('move', 'reach a member at another address')
       .argument('<id>')
@@ -106,6 +107,7 @@ export function changeCommands(calls: Calls): Command[] {
       ),
     changeCommand('change', 'make several changes as one')
       .argument('<change...>', 'each as one argument, such as "add n4 ws://10.0.0.4:7001"')
+      .option('--drop-groups', DROP_GROUPS)
       .addHelpText('after', `\nChanges:\n${CHANGE_FORMS}\n`)
       .action(calls.online((call: ChangeCall, texts: string[]) => confirmAndChange(call, texts.map(parseChange)))),
   ];

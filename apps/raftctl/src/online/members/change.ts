@@ -19,7 +19,7 @@ import { changeText } from '../../membership/change-text.js';
 import { configurationOf } from '../../membership/configuration.js';
 import { stepsOf, tolerance } from '../../membership/steps.js';
 import { noteOtherGroups } from '../one-group.js';
-import { changeOtherGroups, type GroupChanges, planOtherGroups } from './all-groups.js';
+import { changeOtherGroups, type GroupChanges, isIrreversible, planOtherGroups } from './all-groups.js';
 import { awaitNewVoters, leaderStatus } from './new-voters.js';
 import { checkRemovalDates } from './removal-dates.js';
 
@@ -38,11 +38,6 @@ export function addChangeOptions(command: Command): Command {
     .option('--expected <index>', 'only if the configuration is still that of this index (see members --json)')
     .option('--force', 'accept slow learners, and ignore voters that do not respond')
     .option('--yes', 'do not ask for confirmation, not even if members or data are lost');
-}
-
-/** Whether the change permanently retires a member id or a data directory. */
-function isIrreversible({ type }: MemberChange): boolean {
-  return type === 'remove' || type === 'replace' || type === 'renew';
 }
 
 /**

@@ -1,6 +1,5 @@
 import { GroupCensus } from '@lolraft/node/internal';
 import type { RaftClient } from '@lolraft/raft-client';
-import { groupsText } from '@lolraft/raft-client/internal';
 import { RaftError, UnavailableError } from '@lolraft/raft-core';
 
 /**
@@ -30,8 +29,8 @@ export async function refuseSilentGroups(
   if (doubtful.length > 0)
     throw new RaftError(
       'QUORUM_AT_RISK',
-      `${silent.join(', ')} does not respond, and may have the only copy of ${groupsText(doubtful)}, so nothing was ` +
-        'changed: start that node, and repeat the command. To give up such groups, pass --drop-groups to ' +
-        '"raftctl remove" or "raftctl replace"',
+      `${silent.join(', ')} does not respond, so nothing was changed. It may have the only copy of these groups: ` +
+        `${doubtful.join(', ')}. Start that node, and repeat the command. End a group that was lost earlier by ` +
+        'deleteGroup. To give up all of them, pass --drop-groups to "raftctl remove", "replace" or "renew"',
     );
 }
