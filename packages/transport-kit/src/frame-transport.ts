@@ -67,16 +67,9 @@ import { openRepeatedly } from './connection/repeated-opening.js';
 import { ServedClient } from './server/served-client.js';
 import { duplexResponses } from './server/served-duplex.js';
 import type { AccessPolicy } from './security/access-policy.js';
-import {
-  Gate,
-  guarded,
-  ConnectionGuard,
-  isCertified,
-  NEEDS_CERTIFICATE,
-  type ServiceHandlers,
-} from './security/gate.js';
+import { Gate, guarded, ConnectionGuard, isCertified, type ServiceHandlers } from './security/gate.js';
 import type { NodeName } from './security/node-name.js';
-import { checkPorts, type DataPort, portAccess } from './security/port-rule.js';
+import { callerProblem, checkPorts, type DataPort, portAccess } from './security/port-rule.js';
 import { RefusalLog } from './security/refusal-log.js';
 import { Renewals } from './security/renewals.js';
 import { revocationCheck } from './security/revocation.js';
@@ -326,9 +319,7 @@ export class FrameTransport implements Transport {
   }
 
   #remoteProblem(address: string, security: Channel['security']): string | undefined {
-    const access = portAccess({ ...this.dataPort, name: "for this caller, the transport's port", hosts: [address] });
-    if (access.type === 'refused') return access.problem;
-    return access.type === 'needsCertificate' && !isCertified(security) ? NEEDS_CERTIFICATE : undefined;
+    return callerProblem({ ...this.dataPort, name: "the transport's port" }, address, isCertified(security));
   }
 
   /**

@@ -25,7 +25,14 @@ export { nextTokenId, tokenName, TokenTable } from './security/token.js';
 export { isAddressInUse, listenFailure } from './server/listen-failure.js';
 export { ArrivalTimer, MIN_BYTES_PER_MS, TOO_SLOW } from './server/arrival-timer.js';
 export { hostOf, checkMemberAddress, formatAddress, isEveryInterface, parseListen } from './address.js';
-export { checkPorts, type DataPort, InsecurePortError, portAccess } from './security/port-rule.js';
+export {
+  callerProblem,
+  checkPorts,
+  type DataPort,
+  InsecurePortError,
+  portAccess,
+  proxyOrigin,
+} from './security/port-rule.js';
 export { NEEDS_CERTIFICATE } from './security/gate.js';
 export { Connection, NO_OWNER } from './connection/connection.js';
 export { FRAME_OPTIONS } from './frame-transport.js';

@@ -7,7 +7,7 @@ import {
   type ListenerContext,
   type TlsOptions,
 } from '@lolraft/transport-kit';
-import { securityOf } from '@lolraft/transport-kit/internal';
+import { proxyOrigin, securityOf } from '@lolraft/transport-kit/internal';
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
@@ -19,9 +19,6 @@ import { OwnServer } from './own-server.js';
 import type { UpgradeEvents, UpgradeSource } from './upgrade-source.js';
 import { WsChannel } from './ws-channel.js';
 import { firstFramesOf } from './first-frames.js';
-
-/** Headers that HTTP proxies add to a request. */
-const PROXY_HEADERS = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-proto', 'x-real-ip'];
 
 /** A node's listener. It checks and limits the WebSocket upgrades to lol's subprotocol. */
 export class Listener implements CarrierListener {
@@ -108,10 +105,9 @@ export class Listener implements CarrierListener {
     }
   }
 
-  /** A proxy on the node's machine connects over loopback, but its callers may be anywhere. */
   #proxyRefusal({ headers }: IncomingMessage, socket: Socket): string | undefined {
-    const header = PROXY_HEADERS.find((name) => headers[name] !== undefined);
-    return header && this.#context.remoteProblem?.(`a proxy has set ${header}`, securityOf(socket));
+    const origin = proxyOrigin(headers);
+    return origin && this.#context.remoteProblem?.(origin, securityOf(socket));
   }
 
   #reject(request: IncomingMessage, socket: Duplex, status: number, message: string): void {

@@ -22,6 +22,13 @@ export interface WsOpeningOptions {
   readonly firstFrames?: readonly Uint8Array[];
 }
 
+/** The usual cause of an HTTP response that is no upgrade. */
+function hintFor(status: number | undefined): string {
+  if (status === 403) return ' (if a node has refused this caller, its log says why)';
+  const isOtherServer = status !== undefined && (status < 400 || status === 404);
+  return isOtherServer ? ' (the address has another server, or its transport is not mounted yet)' : '';
+}
+
 /** One attempt to reach an address, up to the upgrade to a WebSocket. */
 export class WsOpening implements Opening {
   readonly ended: Promise<void>;
@@ -45,7 +52,10 @@ export class WsOpening implements Opening {
     this.ended = new Promise((resolve) => ws.once('close', () => resolve()));
     // A failure without a cause counts as an unreachable node.
     const onError = (error: Error): void =>
-      events.onFailed(error.message, isTransientStatus(status) ? undefined : Object.assign(error, { status }));
+      events.onFailed(
+        error.message + hintFor(status),
+        isTransientStatus(status) ? undefined : Object.assign(error, { status }),
+      );
     ws.on('error', onError);
     let socket: Socket | undefined;
     ws.once('upgrade', (response) => (socket = response.socket));

@@ -138,7 +138,21 @@ describe('the ports of kvs and lock', () => {
   for (const [app, flags] of [
     ['kvs', ['--http-api']],
     ['lock', []],
-  ] as const)
+  ] as const) {
+    it(`treat the callers of a proxy to the JSON API of ${app} as remote`, async () => {
+      const { httpPort } = await prepare('ws');
+      const local = ['--http-listen', `127.0.0.1:${httpPort}`, ...flags];
+      const at = (path: string) => `http://127.0.0.1:${httpPort}${path}`;
+      const proxied = (path: string) => statusOf(at(path), { headers: { 'x-forwarded-for': '192.0.2.1' } });
+      await start(app, ...local);
+      expect([await statusOf(at(READS[app])), await proxied(READS[app]), await proxied('/livez')]).to.deep.equal([
+        200, 403, 200,
+      ]);
+      await cluster.terminate('n1');
+      await start(app, ...local, '--insecure');
+      await until(async () => (await proxied(READS[app])) === 200, 'the API serves the proxy');
+    });
+
     it(`let the open JSON API of ${app} be read only at the node's own names`, async () => {
       const { httpPort, http } = await prepare('ws');
       const names = ['--http-names', 'Service.example', '--http-members', 'n1=http://n1.example:1'];
@@ -149,4 +163,5 @@ describe('the ports of kvs and lock', () => {
         expect(await at(host), host).to.equal(200);
       expect([await at('page.example'), await at('page.example', '/livez')]).to.deep.equal([403, 200]);
     });
+  }
 });

@@ -2,7 +2,14 @@ import { type HttpResponse, jsonHttpResponse, type Route } from '@lolraft/node';
 import { isAtForeignName, type Monitoring, type NodeSecurity } from '@lolraft/node/internal';
 import { PermissionDeniedError, type RaftHost, UnauthenticatedError } from '@lolraft/raft-core';
 import { NodeName } from '@lolraft/transport-kit';
-import { NEEDS_CERTIFICATE, revocationCheck, DEFAULT_NODE_NAME, nodeNameOf } from '@lolraft/transport-kit/internal';
+import {
+  callerProblem,
+  DEFAULT_NODE_NAME,
+  NEEDS_CERTIFICATE,
+  nodeNameOf,
+  proxyOrigin,
+  revocationCheck,
+} from '@lolraft/transport-kit/internal';
 import type { Logger } from 'pino';
 import { HttpAccess, type HttpCaller } from '../http/http-access.js';
 import { HttpForwarder } from '../http/http-forwarder.js';
@@ -35,7 +42,8 @@ interface AttachDeps {
 export async function attachApp(app: Composition, host: RaftHost, deps: AttachDeps): Promise<() => Promise<void>> {
   const { settings, ports, appPorts, security, credential, monitoring, log } = deps;
   const http = appPorts?.httpApi === 'off' ? undefined : monitoring.http;
-  const servesApi = ports.some(({ kind }) => kind === 'httpApi');
+  const apiPort = ports.find(({ kind }) => kind === 'httpApi');
+  const servesApi = apiPort !== undefined;
   if (http !== undefined && !servesApi) log.info(NO_API);
   const hasPolicy = (): boolean => security.access !== undefined;
   const nodes = new NodeName(settings.tlsNodeName ?? DEFAULT_NODE_NAME, host.clusterId);
@@ -66,6 +74,9 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
       // This prevents DNS rebinding. With TLS the browser checks the name, and with a policy the page has no token.
       if (settings.httpTls === 'off' && !hasPolicy() && isAtForeignName(caller.headers, ownNames))
         throw new PermissionDeniedError(FOREIGN_NAME);
+      const origin = proxyOrigin(caller.headers);
+      const problem = origin && apiPort && callerProblem(apiPort, origin, caller.certificate !== undefined);
+      if (problem !== undefined) throw new PermissionDeniedError(problem);
       return authorizeApi(role, caller);
     },
     passOn: (url, request) => forwarder.forward(url, request),

@@ -10,6 +10,7 @@
 // The rule reads only settings. It reads no replicated state, such as etcd's users, which is unknown at the start and
 // can change. Nor does it read the lines of the access policy, so no edit of that file can break it.
 import { InvalidArgumentError } from '@lolraft/raft-core';
+import { NEEDS_CERTIFICATE } from './gate.js';
 import { isLoopback } from './loopback.js';
 import type { TlsOptions } from './tls.js';
 
@@ -60,6 +61,25 @@ export function portAccess({ name, hosts, tls, hasPolicy, acceptsPeers, insecure
   if (hasPolicy) return { type: 'allowed' };
   if (tls.ca === undefined) return refused('it cannot tell its callers from strangers', `Set ${credentials}`);
   return { type: 'needsCertificate' };
+}
+
+/** Headers that HTTP proxies add to a request. */
+const PROXY_HEADERS = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-proto', 'x-real-ip'];
+
+/**
+ * Says what shows that a request came through a proxy, if anything does. A proxy on the node's machine connects over
+ * loopback, but its callers may be anywhere.
+ */
+export function proxyOrigin(headers: Readonly<Record<string, unknown>>): string | undefined {
+  const header = PROXY_HEADERS.find((name) => headers[name] !== undefined);
+  return header && `a proxy has set ${header}`;
+}
+
+/** Why the port must refuse one caller, for which the rule holds as if the port listened at the caller's `origin`. */
+export function callerProblem(port: DataPort, origin: string, hasCertificate: boolean): string | undefined {
+  const access = portAccess({ ...port, name: `for this caller, ${port.name}`, hosts: [origin] });
+  if (access.type === 'refused') return access.problem;
+  return access.type === 'needsCertificate' && !hasCertificate ? NEEDS_CERTIFICATE : undefined;
 }
 
 /** @throws {InsecurePortError} if the rule refuses one of the ports. */
