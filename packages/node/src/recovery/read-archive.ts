@@ -1,6 +1,7 @@
-import type { ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
+import type { ArchivedPosition, ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
 import type { Archive, RaftHost } from '@lolraft/raft-core';
 import { eraOf, errorMessage, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
+import { listGroupBackups } from '../archive/group-parts.js';
 import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
 import { type Backup, lastSegments, listBackups, SHARDS } from '../archive/parts.js';
 import { readPositions } from '../archive/positions.js';
@@ -8,6 +9,8 @@ import { readSegments } from '../archive/segment.js';
 
 /** If the last segment is damaged, a restore still reaches those before it. */
 const TRIED_SEGMENTS = 4;
+/** Backups of groups whose headers are read at a time. */
+const CONCURRENT_READS = 16;
 
 export interface SurvivorIdentity extends Omit<LogIdentity, 'term'> {
   /** The only group, or the directory of shards. */
@@ -52,17 +55,42 @@ async function newestWrites(
   const { history } = backup;
   const source = { location: archive.location, history, date: backup.date };
   if (backup.version === SHARDS) return { ...source, positions: await readPositions(archive, backup, signal) };
-  const { group } = survivor;
-  const later = (await lastSegments(archive, history, TRIED_SEGMENTS, signal)).filter(
+  const { date, ...end } = await endOfLog(archive, backup, signal);
+  const others = await otherGroups(archive, history, signal);
+  return { ...source, date, positions: [{ group: survivor.group, ...end }, ...others], hasGroups: others.length > 0 };
+}
+
+/** The last entry that a restore of this backup reaches. */
+async function endOfLog(
+  archive: Archive,
+  backup: Backup,
+  signal: AbortSignal,
+): Promise<{ readonly index: number; readonly term: number; readonly date: number }> {
+  const later = (await lastSegments(archive, backup.history, TRIED_SEGMENTS, signal)).filter(
     ({ index }) => index > backup.index,
   );
   let damage: Error | undefined;
   for await (const [{ index, date }, read] of readSegments(archive, later.reverse(), signal))
     if (read instanceof Error) damage = read;
-    else return { ...source, date, positions: [{ group, index, term: read.at(-1)?.batch.term(index) ?? 0 }] };
+    else return { date, index, term: read.at(-1)?.batch.term(index) ?? 0 };
   if (damage !== undefined) throw damage;
   const header = await readResourceHeader(archive.get(backup.name, signal));
-  return { ...source, positions: [{ group, index: header.index, term: header.term }] };
+  return { date: backup.date, index: header.index, term: header.term };
+}
+
+/** Where the newest backup of each group other than `main` ends. The archive has no log of those groups. */
+async function otherGroups(archive: Archive, history: string, signal: AbortSignal): Promise<ArchivedPosition[]> {
+  const queue = (await listGroupBackups(archive, history, signal)).entries();
+  const positions: ArchivedPosition[] = [];
+  const work = async (): Promise<void> => {
+    for (const [group, [newest]] of queue) {
+      if (newest === undefined) continue;
+      const { index, term } = await readResourceHeader(archive.get(newest.name, signal));
+      positions.push({ group, index, term });
+    }
+  };
+  await Promise.all(Array.from({ length: CONCURRENT_READS }, work));
+  return positions;
 }
 
 /**

@@ -3,6 +3,10 @@ import { eraOf } from '@lolraft/raft-core/internal';
 import type { InspectedReplica } from './host-state.js';
 import { refuseRecovery } from './losses.js';
 
+const OTHER_GROUPS =
+  ', and sets the groups other than main back to their last backups. To keep only such a group, copy its newest ' +
+  'backup below groups/ first, and restore that under another name (docs/reference/groups.md#backups)';
+
 /** The last entry of a group that an archive has. */
 export interface ArchivedPosition {
   readonly group: string;
@@ -17,6 +21,8 @@ export interface ArchivedWrites {
   readonly date: number;
   /** Undefined for a backup of shards by an older build. */
   readonly positions: readonly ArchivedPosition[] | undefined;
+  /** Whether it has groups beside `main`, which are older than `date`. Older builds report none of them. */
+  readonly hasGroups?: boolean;
 }
 
 /**
@@ -66,7 +72,8 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
   return refuseRecovery(
     `${finding}. To keep them, restore instead, on empty nodes: "raftctl init --from ${location} --cluster ` +
       `${history}"${parametersHint(location)} (docs/runbooks/backup-and-restore.md). ` +
-      'That drops all writes after that date. To recover without the archived writes, add --drop-archived',
+      `That drops all writes after that date${archived.hasGroups === true ? OTHER_GROUPS : ''}. ` +
+      'To recover without the archived writes, add --drop-archived',
   );
 }
 

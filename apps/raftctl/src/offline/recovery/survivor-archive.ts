@@ -41,7 +41,9 @@ export async function checkArchive(
   const archived = await read(directory, identity, options);
   const survivors = replicas.map((each) => ({ ...each, group: shownGroup(each.group).group }));
   const positions = archived !== null && 'positions' in archived ? archived.positions : undefined;
-  const servesEmpty = positions?.some(({ group }) => !survivors.some((each) => each.group === group));
+  // Only a shard that the directory lacks is served empty. Another group is then missing, and its calls fail.
+  const servesEmpty =
+    identity.group === DIRECTORY && positions?.some(({ group }) => !survivors.some((each) => each.group === group));
   for (const text of checkArchivedWrites(archived, { survivors, servesEmpty, dropArchived: options.dropArchived }))
     options.warn(text);
 }
