@@ -1,7 +1,8 @@
-import { renameSync, writeFileSync } from 'node:fs';
+import { createReadStream, globSync, renameSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { hostOfReplica, readResourceHeader } from '@lolraft/raft-core/internal';
 import { run } from '@lolraft/raftctl';
 import { freePorts, LocalCluster, until } from '@lolraft/tool-process-kit';
 import { expect } from 'chai';
@@ -204,6 +205,31 @@ describe('raftctl and the groups of a node that is down', function () {
     expect(await node('n2').group('pair').read(null)).to.equal(7);
   });
 
+  it('recovers a group only with consent if the archive has a newer backup of it', async () => {
+    const backup = { to: cluster.path('archive'), every: 1_000, logInterval: 100 };
+    for (const id of Object.keys(cluster.members)) {
+      await cluster.stop(id);
+      cluster.adopt(await start({ ...cluster.options(id), ...options, backup }));
+    }
+    await node('n2').createGroup('eu', { members: ['n1', 'n2', 'n3'] });
+    await node('n2').group('eu').write(7);
+    await until(async () => (await node('n1').group('eu').read(null, { level: 'local' })) === 7, 'n1 has the group');
+    await cluster.stop('n1');
+    const { index } = await node('n2').group('eu').write(100);
+    const isArchived = async (name: string) =>
+      (await readResourceHeader(createReadStream(path.join(backup.to, name)))).index >= index;
+    await until(async () => {
+      const names = globSync('groups/*/eu/*', { cwd: backup.to });
+      return (await Promise.allSettled(names.map(isArchived))).some((each) => 'value' in each && each.value);
+    }, 'the archive has the write');
+    await Promise.all([cluster.stop('n2'), cluster.stop('n3')]);
+    const words = ['recover', cluster.path('n1'), '--into', cluster.path('recovered'), '--yes-i-know'];
+    const refused = await runWith(...words);
+    expect([refused.code, refused.text.includes('group eu up to entry')], refused.text).to.deep.equal([1, true]);
+    const recovered = await runWith(...words, '--drop-archived');
+    expect(recovered.code, recovered.text).to.equal(0);
+  });
+
   it('retires it only with consent if it may have the only copy of a group', async () => {
     await createGroups({ all: ['n1', 'n2', 'n3'] });
     await node('n2').createGroup('solo', { members: ['n2'] });
@@ -216,6 +242,7 @@ describe('raftctl and the groups of a node that is down', function () {
     for (const words of [
       ['replace', 'n2'],
       ['renew', 'n2'],
+      ['renew', 'n2', '--group', 'main'],
       ['change', 'renew n2'],
     ])
       results.push(await raftctl(...words));
@@ -228,6 +255,7 @@ describe('raftctl and the groups of a node that is down', function () {
     expect(await hostsOf('main', 'all')).to.deep.equal(['n1,n2,n3', 'n1,n2,n3']);
     const removed = await raftctl('remove', 'n2', '--drop-groups');
     expect(removed.code, removed.text).to.equal(0);
+    expect(removed.text).to.include('this gives up these groups: moved, solo.');
     expect(await hostsOf('main', 'all')).to.deep.equal(['n1,n3', 'n1,n3']);
   });
 

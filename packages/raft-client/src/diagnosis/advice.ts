@@ -8,8 +8,8 @@ const TRUST = 'To mark a directory as trusted, run "raftctl trust DIRECTORY"';
 const RECOVER = 'To recover, run "raftctl recover"';
 const INIT = 'To initialize, run "raftctl init"';
 const RENEW =
-  'It is usually enough to start {node} with an empty directory. If it is refused, run "raftctl renew {node}" ' +
-  '(with --groups, for each --group), and start it again';
+  'It is usually enough to start {node} with an empty directory. Keep the old one, which may have the only copy of a ' +
+  'group. If it is refused, run "raftctl renew {node}" (with --groups, for each --group), and start it again';
 
 /** The commands and runbooks for what the core's messages say to do, as sentences. */
 const ADVICE: Readonly<Record<Reason, readonly string[]>> = {

@@ -274,7 +274,7 @@ describe('the archive of a cluster with groups', function () {
     await startAll();
     await node('n3').createGroup('far', { members: ['n3'] });
     await cluster.stop('n3');
-    await succeeds('remove', 'n3', '--group', 'main');
+    await succeeds('remove', 'n3', '--group', 'main', '--drop-groups');
     await Promise.all(['n1', 'n2'].map((id) => cluster.stop(id)));
     const { n3: _, ...members } = cluster.members;
     cluster.members = members;

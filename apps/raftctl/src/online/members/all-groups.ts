@@ -44,18 +44,19 @@ function concernsAllGroups({ type }: MemberChange): boolean {
 export async function planOtherGroups(
   call: OnlineCall,
   changes: readonly MemberChange[],
-  dropsGroups = false,
+  { dropsGroups = false, isRepeated = false } = {},
 ): Promise<GroupChanges | undefined> {
   const { client, endpoints, namedGroup } = call;
   const ofNodes = changes.filter(concernsAllGroups);
   const leaving = changes.filter(isIrreversible).map(({ id }) => id);
-  if (namedGroup !== undefined || ofNodes.length + leaving.length === 0) return undefined;
+  if ((namedGroup ?? DEFAULT_GROUP) !== DEFAULT_GROUP || ofNodes.length + leaving.length === 0) return undefined;
   const { running, stopped } = await findAllGroups(client, endpoints);
   const [node] = running.get(DEFAULT_GROUP) ?? [];
   if (node === undefined || !(await hasGroupsOption(client, node))) return undefined;
   running.delete(DEFAULT_GROUP);
-  if (!dropsGroups) await (await import('./silent-groups.js')).refuseSilentGroups(client, leaving, running);
-  if (ofNodes.length === 0) return undefined;
+  if (!isRepeated) await (await import('./silent-groups.js')).checkSilentGroups(call, leaving, running, dropsGroups);
+  if (namedGroup !== undefined) return undefined;
+  if (ofNodes.length === 0) return new Map();
   const named = new Set<string>(ofNodes.map(({ id }) => id));
   const removed = new Set<string>(ofNodes.flatMap(({ type, id }) => (type === 'remove' ? id : [])));
   const stranded = [...stopped].flatMap(([group, nodes]) =>
@@ -143,7 +144,9 @@ export async function changeOtherGroups(
       await client.group(group).changeMembership(plan.get(group) ?? [], options);
       done.add(group);
     });
-    groups = [...((await planOtherGroups(call, changes, true)) ?? [])].filter(([group]) => !done.has(group));
+    groups = [...((await planOtherGroups(call, changes, { isRepeated: true })) ?? [])].filter(
+      ([group]) => !done.has(group),
+    );
   }
   if (!json) terminal.note(`raftctl: done in ${groupsText([...done])}`);
   return inMain;

@@ -24,6 +24,7 @@ import { awaitNewVoters, leaderStatus } from './new-voters.js';
 import { checkRemovalDates } from './removal-dates.js';
 
 const INTERVAL_MS = 500;
+const JOIN_GROUPS = 'raftctl: with autoRenew: false, then call joinGroup on that node for each of its other groups';
 const SEE_STATUS = 'raftctl: if the node runs, "raftctl status" says why it does not join, such as its certificate';
 
 export interface ChangeFlags {
@@ -53,8 +54,9 @@ export async function confirmAndChange(
   );
   if (added.length > 0 && call.namedGroup !== undefined)
     await (await import('./new-members.js')).checkNewMembers(call.connection, added);
-  const others = await planOtherGroups(call, changes, options.dropGroups);
+  const others = await planOtherGroups(call, changes, { dropsGroups: options.dropGroups === true });
   if (others === undefined) await noteOtherGroups(call, 'this changes only');
+  else if (!json && changes.some(({ type }) => type === 'renew')) terminal.note(JOIN_GROUPS);
   const change = (expected?: number): Promise<number> => makeChange(call, changes, expected, others);
   const isAttended = terminal.canAsk && terminal.isAttended === true;
   if (json || options.yes === true || !isAttended || !changes.some(isIrreversible)) return change();
