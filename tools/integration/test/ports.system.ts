@@ -135,6 +135,24 @@ describe('the ports of kvs and lock', () => {
     expect(await statusOf(url, { headers: { authorization: `Bearer ${token}`, host: 'any.example' } })).to.equal(200);
   });
 
+  it("treat the callers of a proxy to etcd's JSON gateway as remote", async () => {
+    await prepare('ws');
+    const etcd = await freePort();
+    await start('kvs', '--etcd-listen', `127.0.0.1:${etcd}`);
+    const range = (headers = {}) =>
+      statusOf(`http://127.0.0.1:${etcd}/v3/kv/range`, { body: '{"key":"YQ=="}', headers });
+    expect([await range(), await range({ 'x-forwarded-for': '192.0.2.1' })]).to.deep.equal([200, 403]);
+  });
+
+  it('admit a proxy with a certificate to a JSON API on loopback', async () => {
+    const { httpPort, tls } = await prepare('wss');
+    await start('lock', ...tls, '--http-listen', `127.0.0.1:${httpPort}`, '--http-tls', 'server');
+    const url = `https://127.0.0.1:${httpPort}${READS.lock}`;
+    const headers = { 'x-forwarded-for': '192.0.2.1' };
+    expect(await statusOf(url, { headers })).to.equal(403);
+    expect(await statusOf(url, { headers, ...authority.issue('proxy') })).to.equal(200);
+  });
+
   for (const [app, flags] of [
     ['kvs', ['--http-api']],
     ['lock', []],

@@ -42,8 +42,7 @@ interface AttachDeps {
 export async function attachApp(app: Composition, host: RaftHost, deps: AttachDeps): Promise<() => Promise<void>> {
   const { settings, ports, appPorts, security, credential, monitoring, log } = deps;
   const http = appPorts?.httpApi === 'off' ? undefined : monitoring.http;
-  const apiPort = ports.find(({ kind }) => kind === 'httpApi');
-  const servesApi = apiPort !== undefined;
+  const servesApi = ports.some(({ kind }) => kind === 'httpApi');
   if (http !== undefined && !servesApi) log.info(NO_API);
   const hasPolicy = (): boolean => security.access !== undefined;
   const nodes = new NodeName(settings.tlsNodeName ?? DEFAULT_NODE_NAME, host.clusterId);
@@ -65,6 +64,11 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
       return access.authorize(role, caller);
     };
   };
+  const proxyProblem = (kind: ServedPort['kind'], { headers, certificate }: HttpCaller): string | undefined => {
+    const origin = proxyOrigin(headers);
+    const port = ports.find((each) => each.kind === kind);
+    return origin && port && callerProblem(port, origin, certificate !== undefined);
+  };
   const authorizeApi = authorizerOf('httpApi');
   const ownNames = ownNamesOf(settings, appPorts?.httpMembers);
   const forwarder = new HttpForwarder(security.tls);
@@ -74,8 +78,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
       // This prevents DNS rebinding. With TLS the browser checks the name, and with a policy the page has no token.
       if (settings.httpTls === 'off' && !hasPolicy() && isAtForeignName(caller.headers, ownNames))
         throw new PermissionDeniedError(FOREIGN_NAME);
-      const origin = proxyOrigin(caller.headers);
-      const problem = origin && apiPort && callerProblem(apiPort, origin, caller.certificate !== undefined);
+      const problem = proxyProblem('httpApi', caller);
       if (problem !== undefined) throw new PermissionDeniedError(problem);
       return authorizeApi(role, caller);
     },
@@ -86,6 +89,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
     hasPolicy,
     authorize: authorizerOf('app'),
     checkRevocation,
+    proxyProblem: (caller) => proxyProblem('app', caller),
     credential,
     checkOwnCalls: (token) => security.checkOwnCalls(token),
     tls: security.tls,

@@ -62,6 +62,14 @@ export function needsCertificate(ports: readonly ServedPort[], kind: ServedPort[
   return ports.some((port) => port.kind === kind && portAccess(port).type === 'needsCertificate');
 }
 
+/** Like `needsCertificate`, but also for a port on loopback, where only the callers of a proxy need one. */
+export function mayNeedCertificate(ports: readonly ServedPort[], kind: ServedPort['kind']): boolean {
+  return needsCertificate(
+    ports.map((port) => ({ ...port, hosts: ['a proxy'] })),
+    kind,
+  );
+}
+
 function hostsOf({ host }: { readonly host: string }, advertise: string | undefined): string[] {
   return advertise === undefined ? [host] : [host, hostOf(advertise)];
 }

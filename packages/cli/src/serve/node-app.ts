@@ -103,6 +103,8 @@ export interface AppSecurity {
    * @throws {UnauthenticatedError} if the certificate is that of a node which has been removed since.
    */
   readonly checkRevocation?: (certificate: HttpCaller['certificate']) => void;
+  /** @internal Why the app's own port must refuse a caller that has come through a proxy, if it must. */
+  readonly proxyProblem?: (caller: HttpCaller) => string | undefined;
   /** @internal The result of `NodeApp.credential`. */
   readonly credential?: string | undefined;
   /** @internal Makes the node report if this token, with which the app calls the cluster, is not valid. */

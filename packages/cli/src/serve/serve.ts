@@ -31,7 +31,7 @@ import { clusterRule } from '../cluster/cluster-rule.js';
 import { checkNotRemoved } from '../cluster/removed-mark.js';
 import type { Settings } from '../settings/settings.js';
 import { attachApp } from './attach-app.js';
-import { dataPortsOf, needsCertificate, type ServedPort } from './data-ports.js';
+import { dataPortsOf, mayNeedCertificate, type ServedPort } from './data-ports.js';
 import { connectionLimits } from './descriptors.js';
 import type { Composition, NodeApp } from './node-app.js';
 import { readSecrets } from './security.js';
@@ -171,7 +171,7 @@ async function openResources(
 
 function httpsOf({ cert, key, ca }: TlsOptions, { httpTls }: Settings, ports: readonly ServedPort[]): HttpTls {
   // Only the routes of the API insist on a requested certificate, so probes need none.
-  const requestCertificate = needsCertificate(ports, 'httpApi');
+  const requestCertificate = mayNeedCertificate(ports, 'httpApi');
   return { cert, key, requireCertificate: httpTls === 'mutual', requestCertificate, ca };
 }
 

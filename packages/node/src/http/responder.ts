@@ -43,7 +43,7 @@ export interface ResponderOptions {
    * Sees each request first, and returns more headers for its response. With it, `OPTIONS` gets 200 at any path.
    * @throws {HttpError} to refuse the request.
    */
-  readonly cors?: (request: Pick<RawHttpRequest, 'method' | 'headers'>) => Readonly<Record<string, string>>;
+  readonly cors?: (request: Pick<RawHttpRequest, 'method' | 'headers' | 'socket'>) => Readonly<Record<string, string>>;
 }
 
 const DEFAULT_ROUTE_TIMEOUT_MS = 10_000;

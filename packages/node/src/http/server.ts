@@ -132,7 +132,7 @@ export class HttpServer implements AsyncDisposable {
         // Responses to pipelined requests would end up inside the WebSocket.
         if ((this.#responding.get(socket)?.size ?? 0) > 0) return void socket.destroy();
         try {
-          cors?.({ method: 'GET', headers: message.headers });
+          cors?.({ method: 'GET', headers: message.headers, socket: message.socket });
           onWebSocket(message, head);
         } catch (error) {
           endWith(socket, this.#responder.failure(error, 'GET'));

@@ -2,7 +2,8 @@ import { REQUEST_OVERHEAD_BYTES } from '@lolraft/kvs-client';
 import type { AppSecurity } from '@lolraft/cli/serve';
 import { connectionLimits } from '@lolraft/cli/serve/internal';
 import { DEFAULT_GROUP, GroupNotFoundError, type RaftHost } from '@lolraft/raft-core';
-import { HttpServer, type HttpTls } from '@lolraft/node';
+import { HttpError, HttpServer, type HttpTls } from '@lolraft/node';
+import { certificateOf } from '@lolraft/node/internal';
 import type { TlsOptions } from '@lolraft/transport-kit';
 import { certificatesIn, namesOf, nodeNameOf } from '@lolraft/transport-kit/internal';
 import type { GrpcServer } from '../grpc/server.js';
@@ -160,7 +161,14 @@ export class EtcdServer implements AsyncDisposable {
       onHttp2: (socket, drain) =>
         grpc.accept(socket, { maxBodyBytes, respond: (request) => http.respond(request) }, drain),
       onWebSocket: (request, head) => webSockets.accept(request, head),
-      cors: (request) => checkOrigin(cors, request, !security.hasPolicy() && http.mayBeRebound(request.headers)),
+      cors(request) {
+        const { method, headers, socket } = request;
+        // Probes and metrics are plain GET requests, and need no credential.
+        const isCall = method !== 'GET' || headers.upgrade !== undefined;
+        const problem = isCall ? security.proxyProblem?.({ headers, certificate: certificateOf(socket) }) : undefined;
+        if (problem !== undefined) throw new HttpError(403, problem);
+        return checkOrigin(cors, request, !security.hasPolicy() && http.mayBeRebound(headers));
+      },
       errorResponse: httpFailure,
       onError: onFault,
     });
