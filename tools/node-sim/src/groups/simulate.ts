@@ -164,7 +164,7 @@ const FAULTS = {
     run.ids = run.ids.filter((each) => each !== id);
     // The removal from all groups fails if one of them has lost its majority.
     if ((await raftctl(run, 'remove', id, '--yes', '--timeout', '5000')).ok) world.count('removal from all groups');
-    else await insist(run, 'remove', id, '--yes', '--group', DEFAULT_GROUP);
+    else await insist(run, 'remove', id, '--yes', '--group', DEFAULT_GROUP, '--drop-groups');
     await world.sleep(world.random.between(0, 2_000));
     cluster.joining.add(spare.id);
     cluster.boot([spare.id]);
