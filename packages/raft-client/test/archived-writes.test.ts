@@ -24,6 +24,15 @@ describe('the archive as a survivor', () => {
     expect(() => checkArchivedWrites(archived, empty)).to.throw('--cluster c-0" (docs/');
   });
 
+  it('describes five groups, names the others, and says that their backups do not stay', () => {
+    const groups = [...'gfedcba'];
+    const many = { ...archived, hasGroups: true, positions: groups.map((group) => ({ group, term: 5, index: 100 })) };
+    const survivors = groups.map((group) => ({ group, lastTerm: 5, lastIndex: 99 }));
+    const [warning = ''] = checkArchivedWrites(many, { survivors, dropArchived: true });
+    expect(warning.match(/up to entry/g)).to.have.length(5);
+    expect(warning).to.include('also of a, b.').and.include('newer backups replace those of groups');
+  });
+
   it('needs consent if the archive cannot be read', () => {
     const unread = (dropArchived: boolean) =>
       checkArchivedWrites({ failure: 'denied' }, { survivors: [], dropArchived });

@@ -17,7 +17,7 @@ describe('a registry of prom-client', () => {
       const families = counted.read();
       const source = { metrics: counted.metrics, read: () => families };
       const registry = new Registry();
-      registry.setContentType(Registry[format] as never);
+      registry.setContentType(Registry[format]);
       const old = new OldRegistry();
       old.setContentType(OldRegistry[format] as never);
       using metrics = PrometheusMetrics.attach(source, { registry: old });

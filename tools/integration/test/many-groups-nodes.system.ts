@@ -212,6 +212,7 @@ describe('raftctl and the groups of a node that is down', function () {
       cluster.adopt(await start({ ...cluster.options(id), ...options, backup }));
     }
     await node('n2').createGroup('eu', { members: ['n1', 'n2', 'n3'] });
+    await node('n2').createGroup('duo', { members: ['n2', 'n3'] });
     await node('n2').group('eu').write(7);
     await until(async () => (await node('n1').group('eu').read(null, { level: 'local' })) === 7, 'n1 has the group');
     await cluster.stop('n1');
@@ -222,12 +223,16 @@ describe('raftctl and the groups of a node that is down', function () {
       const names = globSync('groups/*/eu/*', { cwd: backup.to });
       return (await Promise.allSettled(names.map(isArchived))).some((each) => 'value' in each && each.value);
     }, 'the archive has the write');
+    await until(() => globSync('groups/*/duo/*', { cwd: backup.to }).length > 0, 'the archive has the other group');
     await Promise.all([cluster.stop('n2'), cluster.stop('n3')]);
+    // An empty file that counts as the newest backup must not hide the intact ones.
+    for (const folder of globSync('groups/*/eu', { cwd: backup.to }))
+      writeFileSync(path.join(backup.to, folder, `${Date.now()}-999999-00000000-1000`), '');
     const words = ['recover', cluster.path('n1'), '--into', cluster.path('recovered'), '--yes-i-know'];
     const refused = await runWith(...words);
     expect([refused.code, refused.text.includes('group eu up to entry')], refused.text).to.deep.equal([1, true]);
     const recovered = await runWith(...words, '--drop-archived');
-    expect(recovered.code, recovered.text).to.equal(0);
+    expect([recovered.code, recovered.text.includes('lacks: duo.')], recovered.text).to.deep.equal([0, true]);
   });
 
   it('retires it only with consent if it may have the only copy of a group', async () => {

@@ -1,11 +1,11 @@
 import type { ArchivedPosition, ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
-import type { Archive, RaftHost } from '@lolraft/raft-core';
+import { type Archive, CorruptionError, type RaftHost } from '@lolraft/raft-core';
 import { eraOf, errorMessage, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
-import { listGroupBackups } from '../archive/group-parts.js';
+import { type GroupBackup, listGroupBackups } from '../archive/group-parts.js';
 import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
 import { type Backup, lastSegments, listBackups, SHARDS } from '../archive/parts.js';
 import { readPositions } from '../archive/positions.js';
-import { readSegments } from '../archive/segment.js';
+import { isDamage, readSegments } from '../archive/segment.js';
 
 /** If the last segment is damaged, a restore still reaches those before it. */
 const TRIED_SEGMENTS = 4;
@@ -83,14 +83,26 @@ async function otherGroups(archive: Archive, history: string, signal: AbortSigna
   const queue = (await listGroupBackups(archive, history, signal)).entries();
   const positions: ArchivedPosition[] = [];
   const work = async (): Promise<void> => {
-    for (const [group, [newest]] of queue) {
-      if (newest === undefined) continue;
-      const { index, term } = await readResourceHeader(archive.get(newest.name, signal));
-      positions.push({ group, index, term });
-    }
+    for (const [group, backups] of queue) positions.push({ group, ...(await endOfNewest(archive, backups, signal)) });
   };
   await Promise.all(Array.from({ length: CONCURRENT_READS }, work));
   return positions;
+}
+
+/** Where the newest backup with an intact header ends. @throws {CorruptionError} if the group has none. */
+async function endOfNewest(
+  archive: Archive,
+  backups: readonly GroupBackup[],
+  signal: AbortSignal,
+): Promise<{ readonly index: number; readonly term: number }> {
+  for (const { name } of backups)
+    try {
+      const { index, term } = await readResourceHeader(archive.get(name, signal));
+      return { index, term };
+    } catch (error) {
+      if (!isDamage(error)) throw error;
+    }
+  throw new CorruptionError(`${backups[0]?.name} is damaged, and its group has no intact backup`);
 }
 
 /**

@@ -3,9 +3,12 @@ import { eraOf } from '@lolraft/raft-core/internal';
 import type { InspectedReplica } from './host-state.js';
 import { refuseRecovery } from './losses.js';
 
+/** The groups whose entries a message describes. It only names further ones. */
+const DESCRIBED_GROUPS = 5;
 const OTHER_GROUPS =
   ', and sets the groups other than main back to their last backups. To keep only such a group, copy its newest ' +
-  'backup below groups/ first, and restore that under another name (docs/reference/groups.md#backups)';
+  'backup below groups/, recover, and restore the copy under another name (docs/reference/groups.md#one-group)';
+const PRUNED = ', but newer backups replace those of groups other than main: copy the ones that you need now';
 
 /** The last entry of a group that an archive has. */
 export interface ArchivedPosition {
@@ -56,19 +59,25 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
   }
   const { location, history, positions } = archived;
   const date = new Date(archived.date).toISOString();
-  const dropped = check.survivors.flatMap((survivor) => {
+  const behind = check.survivors.flatMap((survivor) => {
     const ahead = positions?.findLast((each) => each.group === survivor.group && isAhead(each, survivor));
-    if (ahead === undefined) return [];
-    return (
-      `group ${ahead.group} up to entry ${ahead.index} of term ${ahead.term}, ` +
-      `while its survivor ends at entry ${survivor.lastIndex} of term ${survivor.lastTerm}`
-    );
+    return ahead === undefined ? [] : { ahead, survivor };
   });
+  const dropped = behind
+    .slice(0, DESCRIBED_GROUPS)
+    .map(
+      ({ ahead, survivor }) =>
+        `group ${ahead.group} up to entry ${ahead.index} of term ${ahead.term}, ` +
+        `while its survivor ends at entry ${survivor.lastIndex} of term ${survivor.lastTerm}`,
+    );
+  const others = behind.slice(DESCRIBED_GROUPS).map(({ survivor }) => survivor.group);
+  if (others.length > 0) dropped.push(`also of ${others.sort().join(', ')}`);
   if (check.servesEmpty === true) dropped.push('the keys that would be served empty');
   if (dropped.length === 0)
     return positions === undefined ? [notCompared(`the backup of ${date} in ${location} names no entries`)] : [];
   const finding = `the archive ${location}, as of ${date}, has writes that this recovery drops: ${dropped.join('; ')}`;
-  if (check.dropArchived === true) return [`${finding}. They stay in its history ${history}`];
+  if (check.dropArchived === true)
+    return [`${finding}. They stay in its history ${history}${archived.hasGroups === true ? PRUNED : ''}`];
   return refuseRecovery(
     `${finding}. To keep them, restore instead, on empty nodes: "raftctl init --from ${location} --cluster ` +
       `${history}"${parametersHint(location)} (docs/runbooks/backup-and-restore.md). ` +

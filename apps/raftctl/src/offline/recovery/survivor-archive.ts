@@ -42,8 +42,15 @@ export async function checkArchive(
   const survivors = replicas.map((each) => ({ ...each, group: shownGroup(each.group).group }));
   const positions = archived !== null && 'positions' in archived ? archived.positions : undefined;
   // Only a shard that the directory lacks is served empty. Another group is then missing, and its calls fail.
-  const servesEmpty =
-    identity.group === DIRECTORY && positions?.some(({ group }) => !survivors.some((each) => each.group === group));
+  const lacking = (positions ?? []).flatMap(({ group }) =>
+    survivors.some((each) => each.group === group) ? [] : group,
+  );
+  const servesEmpty = identity.group === DIRECTORY && lacking.length > 0;
+  if (!servesEmpty && lacking.length > 0)
+    options.warn(
+      `the archive has backups of groups that ${directory} lacks: ${lacking.sort().join(', ')}. ` +
+        'Unless they were deleted, restore them under other names (docs/reference/groups.md)',
+    );
   for (const text of checkArchivedWrites(archived, { survivors, servesEmpty, dropArchived: options.dropArchived }))
     options.warn(text);
 }
