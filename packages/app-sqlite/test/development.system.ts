@@ -58,7 +58,7 @@ describe('a development node that is killed', function () {
         node.child.kill('SIGKILL');
         await node.closed;
         expect(node.errors).to.match(
-          edit === 1 && name === 'memory' ? /^dev: state\.a got its initial value.*\n$/ : /^$/,
+          edit === 1 && name === 'memory' ? /^sum\/dev: state\.a got its initial value.*\n$/ : /^$/,
         );
         const results = node.output.trim().split('\n').map(Number);
         // The last command of the killed node may be stored without a result.
