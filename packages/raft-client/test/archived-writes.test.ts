@@ -25,7 +25,7 @@ describe('the archive as a survivor', () => {
   });
 
   it('describes five groups, names the others, and says that their backups do not stay', () => {
-    const groups = [...'gfedcba'];
+    const groups = ['g', 'f', 'e', 'd', 'c', 'b', 'a'];
     const many = { ...archived, hasGroups: true, positions: groups.map((group) => ({ group, term: 5, index: 100 })) };
     const survivors = groups.map((group) => ({ group, lastTerm: 5, lastIndex: 99 }));
     const [warning = ''] = checkArchivedWrites(many, { survivors, dropArchived: true });
