@@ -3,4 +3,4 @@ export { invalidAddress } from './address.js';
 export { FrameClientTransport } from './client/frame-client-transport.js';
 export { CloseCode } from './connection/close-codes.js';
 export { securityOf } from './security/tls.js';
-export { isTransientStatus } from './connection/socket-reason.js';
+export { isTransientStatus, isUnmountedStatus } from './connection/socket-reason.js';

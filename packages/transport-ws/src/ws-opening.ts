@@ -4,7 +4,7 @@ import { WebSocket, type ClientOptions } from 'ws';
 import { SUBPROTOCOL } from './address.js';
 import { WsChannel } from './ws-channel.js';
 import { firstFramesHeader } from './first-frames.js';
-import { isTransientStatus } from '@lolraft/transport-kit/client/internal';
+import { isTransientStatus, isUnmountedStatus } from '@lolraft/transport-kit/client/internal';
 
 export interface WsOpeningOptions {
   readonly maxFrameBytes: number;
@@ -25,8 +25,7 @@ export interface WsOpeningOptions {
 /** The usual cause of an HTTP response that is no upgrade. */
 function hintFor(status: number | undefined): string {
   if (status === 403) return ' (if a node has refused this caller, its log says why)';
-  const isOtherServer = status !== undefined && (status < 400 || status === 404);
-  return isOtherServer ? ' (the address has another server, or its transport is not mounted yet)' : '';
+  return isUnmountedStatus(status) ? ' (the address has another server, or its transport is not mounted yet)' : '';
 }
 
 /** One attempt to reach an address, up to the upgrade to a WebSocket. */

@@ -64,6 +64,7 @@ export function needsCertificate(ports: readonly ServedPort[], kind: ServedPort[
 
 /** Like `needsCertificate`, but also for a port on loopback, where only the callers of a proxy need one. */
 export function mayNeedCertificate(ports: readonly ServedPort[], kind: ServedPort['kind']): boolean {
+  // The rule for ports treats any host that is not loopback alike.
   return needsCertificate(
     ports.map((port) => ({ ...port, hosts: ['a proxy'] })),
     kind,

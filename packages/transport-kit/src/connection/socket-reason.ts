@@ -26,3 +26,8 @@ export function socketReason(error: unknown): Grounds | undefined {
 export function isTransientStatus(status: number | undefined): boolean {
   return status === 429 || status === 502 || status === 503 || status === 504;
 }
+
+/** Whether a web server responds with this HTTP status if no transport is mounted on it: with a page, or with 404. */
+export function isUnmountedStatus(status: number | undefined): boolean {
+  return status !== undefined && (status < 400 || status === 404);
+}

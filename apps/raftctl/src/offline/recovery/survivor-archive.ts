@@ -41,10 +41,10 @@ export async function checkArchive(
   const archived = await read(directory, identity, options);
   const survivors = replicas.map((each) => ({ ...each, group: shownGroup(each.group).group }));
   const positions = archived !== null && 'positions' in archived ? archived.positions : undefined;
-  // Only a shard that the directory lacks is served empty. Another group is then missing, and its calls fail.
   const lacking = (positions ?? []).flatMap(({ group }) =>
     survivors.some((each) => each.group === group) ? [] : group,
   );
+  // Only a shard that the directory lacks is served empty. Another group is then missing, and its calls fail.
   const servesEmpty = identity.group === DIRECTORY && lacking.length > 0;
   if (!servesEmpty && lacking.length > 0)
     options.warn(

@@ -18,6 +18,7 @@ import {
   restoreConflict,
   type WaitingNode,
 } from '@lolraft/raft-core/internal';
+import { isUnmountedStatus } from '@lolraft/transport-kit/client/internal';
 import type { OnlineCall } from '../../command.js';
 import { isGroupElsewhere } from '../find-groups.js';
 import { locateGroup } from '../shards/group-hosts.js';
@@ -60,11 +61,11 @@ export function isInterrupted(error: unknown): error is RaftError {
   return error.outcome === 'unknown' || ['ABORTED', 'CLOSED', 'DEADLINE_EXCEEDED'].includes(error.code);
 }
 
-/** Whether a web server has responded as it does before a transport is mounted on it: with a page, or with 404. */
+/** Whether a web server has responded as it does before a transport is mounted on it. */
 function isNotMounted(error: unknown): boolean {
   const cause = error instanceof RaftError ? error.cause : undefined;
   const status = cause instanceof Error && 'status' in cause ? cause.status : undefined;
-  return typeof status === 'number' && (status < 400 || status === 404);
+  return typeof status === 'number' && isUnmountedStatus(status);
 }
 
 /** One run of `raftctl init`. It tracks its requests, because a node may create the cluster and fail to respond. */
