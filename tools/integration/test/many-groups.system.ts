@@ -203,6 +203,8 @@ describe('the operation of nodes with many groups', function () {
     await cluster.logged(/problem.*has stopped in group t99/);
     await Promise.all(IDS.map((id) => node(id).removeGroup('t99')));
     await Promise.all(['n2', 'n3'].map((id) => node(id).removeGroup('pair')));
+    // The next test stops a node. Without a deletion, the backup could not rule out that it still has these groups.
+    for (const group of ['brief', 't99', 'pair']) await node('n2').deleteGroup(group);
   });
 
   it('reports a node that is down once', async () => {

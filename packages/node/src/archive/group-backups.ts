@@ -350,10 +350,16 @@ export class GroupBackups {
       await work().finally(release);
     } catch (err) {
       if (signal.aborted) return;
+      this.#retryLater(job, MAX_RETRY);
+      // A group that has ended needs no backup. While a node is down, a new leader cannot confirm that end.
+      if (!job.isStored && this.#lister.list?.groups.get(id)?.state === 'ended') {
+        job.failure = undefined;
+        this.#log.debug({ group: id, err }, 'the end of the group is not confirmed yet');
+        return;
+      }
       const cause = causeOf(err);
       if (job.failure?.cause !== cause) this.#log.warn({ group: id, err }, 'the group cannot be saved for a backup');
       job.failure = { since: job.failure?.since ?? since, cause };
-      this.#retryLater(job, MAX_RETRY);
     }
   }
 

@@ -294,6 +294,23 @@ describe('the archive of a cluster with groups', function () {
     expect([code === 0, said.includes('missing groups: far')], said).to.deep.equal([false, true]);
   });
 
+  it('does not report a removed group at a new leader while a node is down', async () => {
+    await setMembers(IDS);
+    await startAll(backup({ every: '500ms' }));
+    await createWithData('anna', 'brief');
+    await Promise.all(IDS.map((id) => node(id).removeGroup('brief')));
+    await isListed('brief', 'ended');
+    await makeLeader(node().client, 'n3' as never);
+    await cluster.stop('n3');
+    cluster.lines = [];
+    // The report on anna shows that the new leader has examined all groups.
+    unsavable.add('anna');
+    const status = async (): Promise<string> => (await raftctl('status')).said;
+    await until(async () => /no backup of .*anna/.test(await status()), 'status warns');
+    expect(await status()).not.to.match(/no backup of .*brief/);
+    expect(cluster.output).not.to.match(/backup.*brief/);
+  });
+
   it('restores the last backup before a date, leaves out a deleted group, and prunes', async () => {
     await startAll();
     await createWithData('anna', 'bert');
