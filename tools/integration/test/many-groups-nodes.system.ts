@@ -224,6 +224,7 @@ describe('raftctl and the groups of a node that is down', function () {
       return (await Promise.allSettled(names.map(isArchived))).some((each) => 'value' in each && each.value);
     }, 'the archive has the write');
     await until(() => globSync('groups/*/duo/*', { cwd: backup.to }).length > 0, 'the archive has the other group');
+    await until(() => globSync('verified/*/*', { cwd: backup.to }).length > 0, 'the archive has main');
     await Promise.all([cluster.stop('n2'), cluster.stop('n3')]);
     // An empty file that counts as the newest backup must not hide the intact ones.
     for (const folder of globSync('groups/*/eu', { cwd: backup.to }))
