@@ -1,4 +1,5 @@
-import { status } from '@grpc/grpc-js';
+import { once } from 'node:events';
+import { Metadata, status } from '@grpc/grpc-js';
 import {
   GroupNotFoundError,
   LeadershipLostError,
@@ -34,6 +35,26 @@ describe('a generic gRPC client', () => {
   afterEach(async () => {
     genericClient.close();
     await node.close();
+  });
+
+  it('counts as remote behind a proxy, in calls and in streams', async () => {
+    await start();
+    const metadata = { 'x-forwarded-for': '192.0.2.1' };
+    const { error } = await genericClient.call('query', { group: 'main', linearizable: {} }, { metadata });
+    expect(error).to.include({ code: status.PERMISSION_DENIED });
+    expect(error?.details).to.include('a proxy has set x-forwarded-for').and.not.include('keep it on loopback');
+    const headers = Metadata.fromHttp2Headers(metadata);
+    for (const open of [() => genericClient.raft['pipeline']!(headers), () => genericClient.link['connect']!(headers)])
+      expect((await once(open(), 'error'))[0]).to.include({ code: status.PERMISSION_DENIED });
+    expect([node.calls, node.refused.length]).to.deep.equal([0, 3]);
+    expect(await genericClient.call('query', { group: 'main', linearizable: {} })).to.have.property('response');
+  });
+
+  it('is served behind a proxy with insecure', async () => {
+    await start({ insecure: true });
+    expect(
+      await genericClient.call('query', { group: 'main', linearizable: {} }, { metadata: { via: '2 proxy' } }),
+    ).to.have.property('response');
   });
 
   it('finds a method for each kind of request, and no other', () => {

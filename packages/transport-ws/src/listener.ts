@@ -106,7 +106,7 @@ export class Listener implements CarrierListener {
   }
 
   #proxyRefusal({ headers }: IncomingMessage, socket: Socket): string | undefined {
-    const origin = proxyOrigin(headers);
+    const origin = proxyOrigin((name) => headers[name]);
     return origin && this.#context.remoteProblem?.(origin, securityOf(socket));
   }
 

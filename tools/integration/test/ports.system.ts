@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { type IncomingMessage, request } from 'node:http';
+import { connect } from 'node:http2';
 import { request as requestTls } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -135,13 +136,31 @@ describe('the ports of kvs and lock', () => {
     expect(await statusOf(url, { headers: { authorization: `Bearer ${token}`, host: 'any.example' } })).to.equal(200);
   });
 
-  it("treat the callers of a proxy to etcd's JSON gateway as remote", async () => {
+  it("treat the callers of a proxy to etcd's port as remote", async () => {
     await prepare('ws');
     const etcd = await freePort();
     await start('kvs', '--etcd-listen', `127.0.0.1:${etcd}`);
     const range = (headers = {}) =>
       statusOf(`http://127.0.0.1:${etcd}/v3/kv/range`, { body: '{"key":"YQ=="}', headers });
     expect([await range(), await range({ 'x-forwarded-for': '192.0.2.1' })]).to.deep.equal([200, 403]);
+    using resources = new DisposableStack();
+    const session = resources.adopt(connect(`http://127.0.0.1:${etcd}`), (each) => each.destroy());
+    const grpcStatus = async (path: string, message: number[], headers = {}) => {
+      const call = session.request({
+        ':method': 'POST',
+        ':path': path,
+        'content-type': 'application/grpc',
+        ...headers,
+      });
+      call.resume().end(Uint8Array.of(0, 0, 0, 0, message.length, ...message));
+      const [first] = await once(call, 'response');
+      return first['grpc-status'] ?? (await once(call, 'trailers'))[0]['grpc-status'];
+    };
+    const [proxied, key] = [{ 'x-forwarded-proto': 'https' }, [10, 1, 97]];
+    expect(await grpcStatus('/etcdserverpb.KV/Range', key)).to.equal('0');
+    expect(await grpcStatus('/etcdserverpb.KV/Range', key, proxied)).to.equal('7');
+    expect(await grpcStatus('/etcdserverpb.Watch/Watch', [10, 3, ...key], proxied)).to.equal('7');
+    expect(await grpcStatus('/grpc.health.v1.Health/Check', [], proxied)).to.equal('0');
   });
 
   it('admit a proxy with a certificate to a JSON API on loopback', async () => {

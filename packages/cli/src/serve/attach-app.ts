@@ -64,10 +64,15 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
       return access.authorize(role, caller);
     };
   };
-  const proxyProblem = (kind: ServedPort['kind'], { headers, certificate }: HttpCaller): string | undefined => {
-    const origin = proxyOrigin(headers);
+  const proxyProblem = (
+    kind: ServedPort['kind'],
+    headerOf: (name: string) => unknown,
+    caller: Pick<HttpCaller, 'certificate'>,
+  ): string | undefined => {
+    const origin = proxyOrigin(headerOf);
+    if (origin === undefined) return undefined;
     const port = ports.find((each) => each.kind === kind);
-    return origin && port && callerProblem(port, origin, certificate !== undefined);
+    return port && callerProblem(port, origin, caller.certificate !== undefined);
   };
   const authorizeApi = authorizerOf('httpApi');
   const ownNames = ownNamesOf(settings, appPorts?.httpMembers);
@@ -78,7 +83,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
       // This prevents DNS rebinding. With TLS the browser checks the name, and with a policy the page has no token.
       if (settings.httpTls === 'off' && !hasPolicy() && isAtForeignName(caller.headers, ownNames))
         throw new PermissionDeniedError(FOREIGN_NAME);
-      const problem = proxyProblem('httpApi', caller);
+      const problem = proxyProblem('httpApi', (name) => caller.headers[name], caller);
       if (problem !== undefined) throw new PermissionDeniedError(problem);
       return authorizeApi(role, caller);
     },
@@ -89,7 +94,7 @@ export async function attachApp(app: Composition, host: RaftHost, deps: AttachDe
     hasPolicy,
     authorize: authorizerOf('app'),
     checkRevocation,
-    proxyProblem: (caller) => proxyProblem('app', caller),
+    proxyProblem: (headerOf, caller) => proxyProblem('app', headerOf, caller),
     credential,
     checkOwnCalls: (token) => security.checkOwnCalls(token),
     tls: security.tls,

@@ -104,7 +104,10 @@ export interface AppSecurity {
    */
   readonly checkRevocation?: (certificate: HttpCaller['certificate']) => void;
   /** @internal Why the app's own port must refuse a caller that has come through a proxy, if it must. */
-  readonly proxyProblem?: (caller: HttpCaller) => string | undefined;
+  readonly proxyProblem?: (
+    headerOf: (name: string) => unknown,
+    caller: Pick<HttpCaller, 'certificate'>,
+  ) => string | undefined;
   /** @internal The result of `NodeApp.credential`. */
   readonly credential?: string | undefined;
   /** @internal Makes the node report if this token, with which the app calls the cluster, is not valid. */

@@ -43,6 +43,7 @@ import { cachePeer, internalsOf } from './call-internals.js';
 import { Calls } from './calls.js';
 import { Health } from './health.js';
 import { KeepAlive } from './keep-alive.js';
+import { proxyCheck } from './proxy-check.js';
 import { ReceiveWindow } from './receive-window.js';
 import { addReflection } from './reflection.js';
 import { nodeOptions, type GrpcSettings } from '../settings.js';
@@ -89,7 +90,8 @@ export class GrpcListener implements CarrierListener {
       this.#onHttp2Stream(cachePeer(call), internalsOf(call).stream);
       return this.#arriving.interceptor(method, call);
     };
-    this.#server = new Server({ ...nodeOptions(limits, settings), interceptors: [interceptor] });
+    const interceptors = [interceptor, proxyCheck((origin, peer) => this.#proxyRefusal(origin, peer))];
+    this.#server = new Server({ ...nodeOptions(limits, settings), interceptors });
     this.#renewals = new Renewals(tls);
     if (tls === undefined) {
       this.#listener = createServer({ noDelay: true }, (socket) => {
@@ -241,6 +243,13 @@ export class GrpcListener implements CarrierListener {
     });
     this.#sessions.set(socket, { window, keepAlive });
     return window;
+  }
+
+  #proxyRefusal(origin: string, peer: string): string | undefined {
+    const socket = this.#sockets.get(peer);
+    const refusal = this.#context.remoteProblem?.(origin, socket && securityOf(socket));
+    if (refusal !== undefined) this.#context.onRefused(refusal, peer);
+    return refusal;
   }
 
   /** Admits a connection on its first call. With an access policy, it must also authenticate. */

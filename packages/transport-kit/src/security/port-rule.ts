@@ -41,13 +41,19 @@ export type PortAccess =
 export class InsecurePortError extends InvalidArgumentError {}
 
 /** Applies the rule for ports, which the top of this file states. */
-export function portAccess({ name, hosts, tls, hasPolicy, acceptsPeers, insecure, optionNames }: DataPort): PortAccess {
+export function portAccess(port: DataPort): PortAccess {
+  return accessOf(port, 'keep it on loopback');
+}
+
+/** @param localRemedy how to do without TLS and credentials. */
+function accessOf(port: DataPort, localRemedy: string): PortAccess {
+  const { name, hosts, tls, hasPolicy, acceptsPeers, insecure, optionNames } = port;
   const host = hosts.find((each) => !isLoopback(each));
   if (host === undefined || insecure) return { type: 'allowed' };
   const refused = (risk: string, remedy: string): PortAccess => ({
     type: 'refused',
     problem:
-      `${name} is open beyond loopback (${host}), and ${risk}. ${remedy} (docs/security.md), or keep it on loopback, ` +
+      `${name} is open beyond loopback (${host}), and ${risk}. ${remedy} (docs/security.md), or ${localRemedy}, ` +
       `or set ${optionNames.insecure} if something else protects the network`,
   });
   const credentials = `${optionNames.policy} or ${optionNames.authority}`;
@@ -70,14 +76,17 @@ const PROXY_HEADERS = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host'
  * Says what shows that a request came through a proxy, if anything does. A proxy on the node's machine connects over
  * loopback, but its callers may be anywhere.
  */
-export function proxyOrigin(headers: Readonly<Record<string, unknown>>): string | undefined {
-  const header = PROXY_HEADERS.find((name) => headers[name] !== undefined);
+export function proxyOrigin(headerOf: (name: string) => unknown): string | undefined {
+  const header = PROXY_HEADERS.find((name) => headerOf(name) !== undefined);
   return header && `a proxy has set ${header}`;
 }
 
 /** Why the port must refuse one caller, for which the rule holds as if the port listened at the caller's `origin`. */
 export function callerProblem(port: DataPort, origin: string, hasCertificate: boolean): string | undefined {
-  const access = portAccess({ ...port, name: `for this caller, ${port.name}`, hosts: [origin] });
+  const access = accessOf(
+    { ...port, name: `for this caller, ${port.name}`, hosts: [origin] },
+    'call it directly on its machine',
+  );
   if (access.type === 'refused') return access.problem;
   return access.type === 'needsCertificate' && !hasCertificate ? NEEDS_CERTIFICATE : undefined;
 }

@@ -1,8 +1,9 @@
 import type { PeerCertificate } from 'node:tls';
+import type { AppSecurity } from '@lolraft/cli/serve';
 import { encodeMessage, type MessageType } from '@lolraft/proto-kit';
 import { decodeWith } from '@lolraft/proto-kit/internal';
 import type { GrpcCaller, GrpcMethod, GrpcStreamMethod } from '../grpc/contract.js';
-import { GrpcError } from '../grpc/status.js';
+import { GrpcError, GrpcStatus } from '../grpc/status.js';
 import { GrpcServer } from '../grpc/server.js';
 import type { Caller, EtcdMethod, EtcdStream } from './contract.js';
 import { grpcResponse } from './paging/encode-response.js';
@@ -17,10 +18,21 @@ import { EventsResponse } from './watch/watch-events.js';
  * etcd's API over gRPC, on connections that are already accepted.
  * @param maxRequestBytes Larger messages are rejected before they are read.
  */
-export function etcdGrpc(service: EtcdService, maxRequestBytes: number, onFault: (error: unknown) => void): GrpcServer {
+export function etcdGrpc(
+  service: EtcdService,
+  maxRequestBytes: number,
+  onFault: (error: unknown) => void,
+  { proxyProblem }: Pick<AppSecurity, 'proxyProblem'>,
+): GrpcServer {
+  const admit = (caller: GrpcCaller): Caller => {
+    const problem = proxyProblem?.((name) => caller.headers.get(name), caller);
+    if (problem !== undefined) throw new GrpcError(GrpcStatus.PERMISSION_DENIED, problem);
+    return new ServedCaller(caller);
+  };
   const methods = new Map<string, GrpcMethod | GrpcStreamMethod>(standardServices());
-  for (const method of service.methods) methods.set(`/${method.service}/${method.name}`, unary(service, method));
-  for (const stream of service.streams) methods.set(`/${stream.service}/${stream.name}`, streaming(service, stream));
+  for (const method of service.methods) methods.set(`/${method.service}/${method.name}`, unary(service, method, admit));
+  for (const stream of service.streams)
+    methods.set(`/${stream.service}/${stream.name}`, streaming(service, stream, admit));
   return new GrpcServer({
     methods,
     maxRequestBytes,
@@ -42,15 +54,19 @@ function decodeRequest(name: string, type: MessageType<object, object>, bytes: U
   return decodeWith(name, bytes, REQUEST_LIMITS, (reader) => type.decode(reader));
 }
 
-function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
+/** @throws {GrpcError} if the rule for ports refuses the caller. */
+type Admit = (caller: GrpcCaller) => Caller;
+
+function unary(service: EtcdService, method: EtcdMethod, admit: Admit): GrpcMethod {
   const { request, requestName } = method;
   return {
     handle: async (message, caller, reserve) => {
+      const served = admit(caller);
       const decoded = decodeRequest(requestName, request, message);
       // A range needs no reservation: it has backpressure, or is repeated if its response does not fit.
       const bytes = method.name === 'Range' ? 0 : responseBound(service.memory, method.name, decoded);
       if (bytes > 0) await reserve(bytes);
-      const response = await service.handle(method, decoded, new ServedCaller(caller));
+      const response = await service.handle(method, decoded, served);
       return grpcResponse(service, method, response, caller);
     },
     isRepeatable: (message) =>
@@ -58,13 +74,13 @@ function unary(service: EtcdService, method: EtcdMethod): GrpcMethod {
   };
 }
 
-function streaming(service: EtcdService, stream: EtcdStream): GrpcStreamMethod {
+function streaming(service: EtcdService, stream: EtcdStream, admit: Admit): GrpcStreamMethod {
   const { request, response, requestName } = stream;
   return {
     open: (caller, sink) => {
       const send = (message: object): boolean =>
         sink.send(message instanceof EventsResponse ? message.encode() : encodeMessage(response, message));
-      const handler = service.open(stream, new ServedCaller(caller), {
+      const handler = service.open(stream, admit(caller), {
         send,
         pauseIfFull: () => sink.pauseIfFull?.() === true,
         end: () => sink.end(),

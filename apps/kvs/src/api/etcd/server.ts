@@ -143,7 +143,7 @@ export class EtcdServer implements AsyncDisposable {
       onFault,
     });
     const maxRequestBytes = maxValueBytes + REQUEST_OVERHEAD_BYTES;
-    const grpc = etcdGrpc(service, maxRequestBytes, onFault);
+    const grpc = etcdGrpc(service, maxRequestBytes, onFault, security);
     const webSockets = new EtcdWebSockets(service, grpc.memory);
     const address = listen.replace(/^https?:\/\//, '').replace(/\/$/, '');
     const metrics = new EtcdMetrics(host, group, quotaUse);
@@ -165,7 +165,9 @@ export class EtcdServer implements AsyncDisposable {
         const { method, headers, socket } = request;
         // Probes and metrics are plain GET requests, and need no credential.
         const isCall = method !== 'GET' || headers.upgrade !== undefined;
-        const problem = isCall ? security.proxyProblem?.({ headers, certificate: certificateOf(socket) }) : undefined;
+        const problem = isCall
+          ? security.proxyProblem?.((name) => headers[name], { certificate: certificateOf(socket) })
+          : undefined;
         if (problem !== undefined) throw new HttpError(403, problem);
         return checkOrigin(cors, request, !security.hasPolicy() && http.mayBeRebound(headers));
       },
