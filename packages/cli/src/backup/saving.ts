@@ -151,7 +151,13 @@ export async function saveSnapshot(
   const parts = isGroup ? source.read(collecting) : source({ ...collecting, folder: await folderOf(file) });
   // The total size of shards is not known in advance.
   const saving = saveFile(file, parts, readState, options.force === true, isGroup ? progress : () => undefined);
-  const saved = await saving.finally(() => terminal.progress(undefined));
+  const saved = await saving
+    .catch((error: unknown) => {
+      // The client reports an unknown outcome for an aborted call, but a backup applies nothing.
+      interruption.signal.throwIfAborted();
+      throw error;
+    })
+    .finally(() => terminal.progress(undefined));
   if (options.stale === true) terminal.note(`${program}: warning: with --stale, the file may lack acknowledged writes`);
   const json = JSON.stringify({ node: isGroup ? source.node : options.node, ...saved });
   const groups = saved.groups === undefined ? '' : `, ${saved.groups} ${saved.groups === 1 ? 'group' : 'groups'}`;
