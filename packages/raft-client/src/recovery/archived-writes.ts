@@ -82,7 +82,8 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
     `${finding}. To keep them, restore instead, on empty nodes: "raftctl init --from ${location} --cluster ` +
       `${history}"${parametersHint(location)} (docs/runbooks/backup-and-restore.md). ` +
       `That drops all writes after that date${archived.hasGroups === true ? OTHER_GROUPS : ''}. ` +
-      'To recover without the archived writes, add --drop-archived',
+      'To recover without the archived writes, add --drop-archived. The entries of elections and backups count as ' +
+      'writes here: "raftctl archive log" shows whether there are others',
   );
 }
 
