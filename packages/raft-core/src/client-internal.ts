@@ -4,6 +4,7 @@ export { AsyncQueue } from './internal/async-queue.js';
 export { CancellableGenerator } from './internal/cancellable-generator.js';
 export { backoff } from './internal/backoff.js';
 export { errorMessage } from './internal/error-message.js';
+export { forEachLimited } from './internal/for-each-limited.js';
 export { interopDefault } from './internal/interop-default.js';
 export { moduleUrl } from './internal/module-url.js';
 export {

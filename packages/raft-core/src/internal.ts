@@ -100,6 +100,7 @@ export { withDefaults } from './internal/with-defaults.js';
 export { interopDefault } from './internal/interop-default.js';
 export { moduleUrl } from './internal/module-url.js';
 export { errorMessage } from './internal/error-message.js';
+export { forEachLimited } from './internal/for-each-limited.js';
 export { printable, printableLog } from './internal/printable.js';
 export { encodeErrorWithData, encodeError, unwrapResponse } from './node/app/app-responses.js';
 export { durationText } from './internal/duration-text.js';

@@ -36,6 +36,7 @@ import {
   readResourceHeader,
   Semaphore,
   waitFor,
+  forEachLimited,
 } from '@lolraft/raft-core/internal';
 import { isDeleted, newestMembership } from './decide.js';
 import { mainMembership, type Membership, type Report } from './report.js';
@@ -98,15 +99,6 @@ function nodesWithoutData(reports: readonly Report[]): string[] {
   return (newestMembership(reports)?.members ?? [])
     .map(({ id }): string => hostOfReplica(id))
     .filter((node) => !reports.some((report) => report.node === node && hasData(report)));
-}
-
-/** Calls `run` for each group, concurrently. @param run must not reject, or the other calls go on unawaited. */
-async function forEachGroup(ids: readonly GroupId[], run: (id: GroupId, position: number) => Promise<void>) {
-  const queue = ids.entries();
-  const work = async (): Promise<void> => {
-    for (const [position, id] of queue) await run(id, position);
-  };
-  await Promise.all(Array.from({ length: CONCURRENCY }, work));
 }
 
 export class GroupRestorer {
@@ -210,7 +202,7 @@ export class GroupRestorer {
   async #conclude(contents: GroupsContents, unconfirmed: readonly GroupId[]): Promise<void> {
     const { gate, survey, log, signal } = this.#deps;
     const remaining = new Set(unconfirmed);
-    await forEachGroup(unconfirmed, (id) =>
+    await forEachLimited(unconfirmed, CONCURRENCY, (id) =>
       this.#attempt(id, async () => {
         if (isRestored((await survey(id)).reports)) remaining.delete(id);
         return undefined;
@@ -226,7 +218,7 @@ export class GroupRestorer {
   async #restoreAll(contents: GroupsContents): Promise<void> {
     const { gate, staged } = this.#deps;
     await this.#reserveEnded(contents);
-    await forEachGroup(contents.saved, async (id, position) => {
+    await forEachLimited(contents.saved, CONCURRENCY, async (id, position) => {
       if (!gate.unrestored.has(id)) return;
       await this.#attempt(id, async () => {
         const obstacle = await this.#restore(id, position);

@@ -1,6 +1,6 @@
 import type { ArchivedPosition, ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
 import { type Archive, CorruptionError, type RaftHost } from '@lolraft/raft-core';
-import { eraOf, errorMessage, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
+import { eraOf, errorMessage, forEachLimited, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
 import { type GroupBackup, listGroupBackups } from '../archive/group-parts.js';
 import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
 import { type Backup, lastSegments, listBackups, SHARDS } from '../archive/parts.js';
@@ -80,12 +80,10 @@ async function endOfLog(
 
 /** Where the newest backup of each group other than `main` ends. The archive has no log of those groups. */
 async function otherGroups(archive: Archive, history: string, signal: AbortSignal): Promise<ArchivedPosition[]> {
-  const queue = (await listGroupBackups(archive, history, signal)).entries();
   const positions: ArchivedPosition[] = [];
-  const work = async (): Promise<void> => {
-    for (const [group, backups] of queue) positions.push({ group, ...(await endOfNewest(archive, backups, signal)) });
-  };
-  await Promise.all(Array.from({ length: CONCURRENT_READS }, work));
+  await forEachLimited(await listGroupBackups(archive, history, signal), CONCURRENT_READS, async ([group, backups]) => {
+    positions.push({ group, ...(await endOfNewest(archive, backups, signal)) });
+  });
   return positions;
 }
 

@@ -3,7 +3,7 @@
 // in common names them. Members count as their hosts, because a host has another member id in each group that it has
 // returned to.
 import type { NodeStatus } from '@lolraft/raft-core';
-import { hostOfReplica, RaftError } from '@lolraft/raft-core/client/internal';
+import { forEachLimited, hostOfReplica, RaftError } from '@lolraft/raft-core/client/internal';
 import type { Diagnosis } from './diagnose.js';
 import { compareNames, groupsText } from './names.js';
 import { type Problem, withoutNote } from './problem.js';
@@ -50,12 +50,9 @@ export async function surveyGroups(
     }
   };
   const surveys: Survey[] = [];
-  const queue = [...groups].entries();
-  const work = async (): Promise<void> => {
-    for (const [i, [group, endpoints]] of queue)
-      surveys[i] = await survey({ status: (node, { timeout }) => requestUnlessDown(group, node, timeout) }, endpoints);
-  };
-  await Promise.all(Array.from({ length: CONCURRENT_SURVEYS }, work));
+  await forEachLimited(groups, CONCURRENT_SURVEYS, async ([group, endpoints], i) => {
+    surveys[i] = await survey({ status: (node, { timeout }) => requestUnlessDown(group, node, timeout) }, endpoints);
+  });
   return surveys;
 }
 

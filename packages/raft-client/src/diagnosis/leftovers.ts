@@ -2,7 +2,7 @@
 // quorum. A group has ended only if it is deleted, or if all nodes together show that it can never commit again. A
 // replica that is stopped, down or lost with its disk proves nothing.
 import type { MemberStatus } from '@lolraft/raft-core';
-import { DEFAULT_GROUP, hostOfReplica, RaftError } from '@lolraft/raft-core/client/internal';
+import { DEFAULT_GROUP, forEachLimited, hostOfReplica, RaftError } from '@lolraft/raft-core/client/internal';
 import type { Diagnosis } from './diagnose.js';
 import { CONCURRENT_SURVEYS } from './groups.js';
 import { lacksGroup } from './members.js';
@@ -64,27 +64,21 @@ export async function withLeftovers(diagnoses: readonly Diagnosis[], request: Re
     }
   };
   const results = [...diagnoses];
-  const queue = diagnoses.entries();
-  const work = async (): Promise<void> => {
-    for (const [i, diagnosis] of queue) {
-      const { best, members } = diagnosis;
-      if (best === undefined || best.group === DEFAULT_GROUP || !members.some(({ error }) => lacksGroup(error)))
-        continue;
-      const reports = await Promise.all(nodes.map((node) => reportOf(node, best.group)));
-      const end = endOf(reports);
-      // A member outside of `main` has given no report.
-      const isCovered = members.every(({ id }) => nodes.some((node) => node.id === hostOfReplica(id)));
-      if (end === undefined || (end === 'removed' && !isCovered)) continue;
-      const holders = reports.flatMap((report) => (report?.state === 'stored' ? report.node : []));
-      const problems = holders.map((subject) =>
-        warningOf('leftover', `${subject} has a leftover replica`, end === 'deleted' ? DELETED : REMOVED, {
-          subject,
-          groups: [best.group],
-        }),
-      );
-      results[i] = { best, members, leader: undefined, problems, quorums: [], backlogs: [], hasEnded: true };
-    }
-  };
-  await Promise.all(Array.from({ length: CONCURRENT_SURVEYS }, work));
+  await forEachLimited(diagnoses, CONCURRENT_SURVEYS, async ({ best, members }, i) => {
+    if (best === undefined || best.group === DEFAULT_GROUP || !members.some(({ error }) => lacksGroup(error))) return;
+    const reports = await Promise.all(nodes.map((node) => reportOf(node, best.group)));
+    const end = endOf(reports);
+    // A member outside of `main` has given no report.
+    const isCovered = members.every(({ id }) => nodes.some((node) => node.id === hostOfReplica(id)));
+    if (end === undefined || (end === 'removed' && !isCovered)) return;
+    const holders = reports.flatMap((report) => (report?.state === 'stored' ? report.node : []));
+    const problems = holders.map((subject) =>
+      warningOf('leftover', `${subject} has a leftover replica`, end === 'deleted' ? DELETED : REMOVED, {
+        subject,
+        groups: [best.group],
+      }),
+    );
+    results[i] = { best, members, leader: undefined, problems, quorums: [], backlogs: [], hasEnded: true };
+  });
   return results;
 }

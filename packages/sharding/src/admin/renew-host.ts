@@ -1,5 +1,5 @@
 import { type Clock, DeadlineExceededError, InvalidArgumentError, RaftError } from '@lolraft/raft-core';
-import { hostOfReplica, onAbort, waitFor } from '@lolraft/raft-core/internal';
+import { forEachLimited, hostOfReplica, onAbort, waitFor } from '@lolraft/raft-core/internal';
 import { isRemoteFailure } from '@lolraft/raft-client/internal';
 import { policyOf } from '../reconcile/scheduler.js';
 import { reconcileGroup, type ReconcilerClients } from '../reconcile/reconcile-group.js';
@@ -60,13 +60,17 @@ export async function renewHost(host: string, deps: RenewalDeps): Promise<boolea
       const { maxChanges } = policyOf(view.map);
       const isOwn = (each: string): boolean => each === host;
       if (view.host(host) !== undefined)
-        await forEach(repairable, maxChanges, end.signal, (id) =>
-          attempt(id, (ended) => reconcileGroup(view, id, deps, isOwn, ended)),
+        await forEachLimited(
+          repairable,
+          maxChanges,
+          async (id) => end.signal.aborted || attempt(id, (ended) => reconcileGroup(view, id, deps, isOwn, ended)),
         );
       // Unbind only in the first round: later, a host that is down may already have its new directory.
       else if (round === 0)
-        await forEach(repairable, Infinity, end.signal, (id) =>
-          attempt(id, (ended) => unbind(view, id, host, deps, ended)),
+        await forEachLimited(
+          repairable,
+          Infinity,
+          async (id) => end.signal.aborted || attempt(id, (ended) => unbind(view, id, host, deps, ended)),
         );
       await waitFor(clock, INTERVAL, end.signal);
     }
@@ -110,18 +114,6 @@ async function unbind(
   if (member?.store === undefined || index === undefined) return;
   const call = { expected: index, timeout: deps.timeout, signal };
   await deps.groups.call(id, view.map, (client) => client.changeMembership([{ type: 'renew', id: member.id }], call));
-}
-
-async function forEach(
-  groups: string[],
-  concurrency: number,
-  signal: AbortSignal,
-  run: (group: string) => Promise<unknown>,
-): Promise<void> {
-  const work = async (): Promise<void> => {
-    for (let id = groups.shift(); id !== undefined && !signal.aborted; id = groups.shift()) await run(id);
-  };
-  await Promise.all(Array.from({ length: Math.min(groups.length, concurrency) }, work));
 }
 
 function describe(

@@ -18,7 +18,7 @@ import {
   MethodNotFoundError,
   RaftError,
 } from '@lolraft/raft-core';
-import { hostOfReplica } from '@lolraft/raft-core/internal';
+import { forEachLimited, hostOfReplica } from '@lolraft/raft-core/internal';
 import type { OnlineCall } from '../../command.js';
 import { findAllGroups } from '../find-groups.js';
 
@@ -44,18 +44,35 @@ function concernsAllGroups({ type }: MemberChange): boolean {
 export async function planOtherGroups(
   call: OnlineCall,
   changes: readonly MemberChange[],
-  { dropsGroups = false, isRepeated = false } = {},
+  { dropsGroups = false } = {},
 ): Promise<GroupChanges | undefined> {
-  const { client, endpoints, namedGroup } = call;
-  const ofNodes = changes.filter(concernsAllGroups);
   const leaving = changes.filter(isIrreversible).map(({ id }) => id);
-  if ((namedGroup ?? DEFAULT_GROUP) !== DEFAULT_GROUP || ofNodes.length + leaving.length === 0) return undefined;
-  const { running, stopped } = await findAllGroups(client, endpoints);
-  const [node] = running.get(DEFAULT_GROUP) ?? [];
+  if ((call.namedGroup ?? DEFAULT_GROUP) !== DEFAULT_GROUP) return undefined;
+  if (leaving.length === 0 && !changes.some(concernsAllGroups)) return undefined;
+  const groups = await findOtherGroups(call);
+  if (groups === undefined) return undefined;
+  await (await import('./silent-groups.js')).checkSilentGroups(call, leaving, groups.running, dropsGroups);
+  return call.namedGroup === undefined ? planFor(call, changes, groups) : undefined;
+}
+
+type FoundGroups = Awaited<ReturnType<typeof findAllGroups>>;
+
+/** The groups other than `main`. Undefined if the nodes lack the option `groups`. */
+async function findOtherGroups({ client, endpoints }: OnlineCall): Promise<FoundGroups | undefined> {
+  const groups = await findAllGroups(client, endpoints);
+  const [node] = groups.running.get(DEFAULT_GROUP) ?? [];
   if (node === undefined || !(await hasGroupsOption(client, node))) return undefined;
-  running.delete(DEFAULT_GROUP);
-  if (!isRepeated) await (await import('./silent-groups.js')).checkSilentGroups(call, leaving, running, dropsGroups);
-  if (namedGroup !== undefined) return undefined;
+  groups.running.delete(DEFAULT_GROUP);
+  return groups;
+}
+
+/** @throws {RaftError} if a group has no leader, or would lose its last running voter. */
+async function planFor(
+  call: OnlineCall,
+  changes: readonly MemberChange[],
+  { running, stopped }: FoundGroups,
+): Promise<GroupChanges> {
+  const ofNodes = changes.filter(concernsAllGroups);
   if (ofNodes.length === 0) return new Map();
   const named = new Set<string>(ofNodes.map(({ id }) => id));
   const removed = new Set<string>(ofNodes.flatMap(({ type, id }) => (type === 'remove' ? id : [])));
@@ -144,35 +161,25 @@ export async function changeOtherGroups(
       await client.group(group).changeMembership(plan.get(group) ?? [], options);
       done.add(group);
     });
-    groups = [...((await planOtherGroups(call, changes, { isRepeated: true })) ?? [])].filter(
-      ([group]) => !done.has(group),
-    );
+    const found = await findOtherGroups(call);
+    groups = found === undefined ? [] : [...(await planFor(call, changes, found))].filter(([id]) => !done.has(id));
   }
   if (!json) terminal.note(`raftctl: done in ${groupsText([...done])}`);
   return inMain;
 }
 
 /** Stops at the first failure, and names its group. */
-async function forEachGroup(groups: Iterable<string>, step: (group: string) => Promise<void>): Promise<void> {
-  const queue = [...groups];
-  const work = async (): Promise<void> => {
-    for (let group = queue.shift(); group !== undefined; group = queue.shift())
-      try {
-        await step(group);
-      } catch (error) {
-        queue.length = 0;
-        if (!(error instanceof RaftError)) throw error;
-        const { code, outcome, retryable } = error;
-        const advice =
-          `See "raftctl status --group ${group}". Start its stopped nodes, if any. Only if its majority is lost for ` +
-          `good, run "raftctl recover --group ${group} --keep-members --host ID". Then repeat this command`;
-        throw new RaftError(code, `in group ${group}: ${error.message}. ${advice}`, {
-          outcome,
-          retryable,
-          cause: error,
-        });
-      }
-  };
-  for (const result of await Promise.allSettled(Array.from({ length: CONCURRENT_CHANGES }, work)))
-    if (result.status === 'rejected') throw result.reason;
+function forEachGroup(groups: Iterable<string>, step: (group: string) => Promise<void>): Promise<void> {
+  return forEachLimited(groups, CONCURRENT_CHANGES, async (group) => {
+    try {
+      await step(group);
+    } catch (error) {
+      if (!(error instanceof RaftError)) throw error;
+      const { code, outcome, retryable } = error;
+      const advice =
+        `See "raftctl status --group ${group}". Start its stopped nodes, if any. Only if its majority is lost for ` +
+        `good, run "raftctl recover --group ${group} --keep-members --host ID". Then repeat this command`;
+      throw new RaftError(code, `in group ${group}: ${error.message}. ${advice}`, { outcome, retryable, cause: error });
+    }
+  });
 }
