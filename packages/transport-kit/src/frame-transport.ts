@@ -95,6 +95,8 @@ export interface FrameTransportOptions {
   readonly insecure?: boolean | undefined;
   /** Called at startup if the node waits for its host name. Default: `process.emitWarning`. */
   readonly onWarning?: (warning: string) => void;
+  /** @internal What the program calls these options, for the messages of the rule for ports. */
+  readonly optionNames?: DataPort['optionNames'];
   /** Overrides of the `TransportLimits` on connections, calls and messages. */
   readonly limits?: Partial<TransportLimits>;
   /** Limits the requests and responses of all clients together. Default: only each connection is limited. */
@@ -111,6 +113,7 @@ export const FRAME_OPTIONS: OptionNames<FrameTransportOptions> = {
   access: true,
   insecure: true,
   onWarning: true,
+  optionNames: true,
   limits: true,
   timings: true,
   clientMemory: true,
@@ -214,7 +217,7 @@ export class FrameTransport implements Transport {
 
   /** @internal The current settings, for the rule for ports. */
   get dataPort(): DataPort {
-    const { advertise, insecure } = this.#options;
+    const { advertise, insecure, optionNames = OPTION_NAMES } = this.#options;
     return {
       name: "the transport's port",
       hosts: [this.#listen.host, ...(advertise === undefined ? [] : [hostOf(advertise)])],
@@ -222,7 +225,7 @@ export class FrameTransport implements Transport {
       hasPolicy: this.#gate.authenticator !== undefined,
       acceptsPeers: true,
       insecure: insecure === true,
-      optionNames: OPTION_NAMES,
+      optionNames,
     };
   }
 

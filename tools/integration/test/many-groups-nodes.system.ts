@@ -1,4 +1,4 @@
-import { createReadStream, globSync, renameSync, writeFileSync } from 'node:fs';
+import { createReadStream, globSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
@@ -226,12 +226,16 @@ describe('raftctl and the groups of a node that is down', function () {
     await until(() => globSync('groups/*/duo/*', { cwd: backup.to }).length > 0, 'the archive has the other group');
     await until(() => globSync('verified/*/*', { cwd: backup.to }).length > 0, 'the archive has main');
     await Promise.all([cluster.stop('n2'), cluster.stop('n3')]);
-    // An empty file that counts as the newest backup must not hide the intact ones.
-    for (const folder of globSync('groups/*/eu', { cwd: backup.to }))
-      writeFileSync(path.join(backup.to, folder, `${Date.now()}-999999-00000000-1000`), '');
+    // An empty file that counts as the newest backup must not hide the intact ones, of its group or of others.
+    for (const history of globSync('groups/*', { cwd: backup.to }))
+      for (const folder of ['eu', 'damaged'].map((group) => path.join(backup.to, history, group))) {
+        mkdirSync(folder, { recursive: true });
+        writeFileSync(path.join(folder, `${Date.now()}-999999-00000000-1000`), '');
+      }
     const words = ['recover', cluster.path('n1'), '--into', cluster.path('recovered'), '--yes-i-know'];
     const refused = await runWith(...words);
     expect([refused.code, refused.text.includes('group eu up to entry')], refused.text).to.deep.equal([1, true]);
+    expect(refused.text, 'the log has no write of eu').not.to.include('archive log');
     const recovered = await runWith(...words, '--drop-archived');
     expect([recovered.code, recovered.text.includes('lacks: duo.')], recovered.text).to.deep.equal([0, true]);
   });

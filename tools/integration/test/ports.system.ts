@@ -163,6 +163,14 @@ describe('the ports of kvs and lock', () => {
     expect(await grpcStatus('/grpc.health.v1.Health/Check', [], proxied)).to.equal('0');
   });
 
+  it("name their flags to the caller of a proxy to the node's port", async () => {
+    const { address } = await prepare('ws');
+    await start('kvs');
+    const headers = { connection: 'upgrade', upgrade: 'websocket', via: '1.1 proxy' };
+    const [response] = await once(request(`${address.replace('ws', 'http')}/lol`, { headers }).end(), 'response');
+    expect(await text(response)).to.match(/a proxy has set via.*--tls-cert.*--insecure/);
+  });
+
   it('admit a proxy with a certificate to a JSON API on loopback', async () => {
     const { httpPort, tls } = await prepare('wss');
     await start('lock', ...tls, '--http-listen', `127.0.0.1:${httpPort}`, '--http-tls', 'server');

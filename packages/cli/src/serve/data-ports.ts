@@ -8,7 +8,8 @@ export interface ServedPort extends DataPort {
   readonly kind: 'node' | 'httpApi' | 'app';
 }
 
-const FLAGS = {
+/** What kvs and lock call the settings that the rule for ports reads. */
+export const FLAGS = {
   tls: '--tls-cert and --tls-key',
   authority: '--tls-ca',
   policy: '--access-file',

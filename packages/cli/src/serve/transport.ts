@@ -6,6 +6,7 @@ import type { ClientMemory } from '@lolraft/transport-kit';
 import { WsTransport } from '@lolraft/transport-ws';
 import { connectionLimits } from './descriptors.js';
 import type { Settings } from '../settings/settings.js';
+import { FLAGS } from './data-ports.js';
 
 /** @throws {InvalidArgumentError} if the addresses mix WebSockets and gRPC. */
 export function usesGrpc({ advertise, members, join = [] }: Settings): boolean {
@@ -30,7 +31,7 @@ export async function openTransport(
   const { tls, access } = security;
   const { listen, advertise, insecure } = settings;
   const limits = connectionLimits().transport;
-  const options = { listen, advertise, tls, access, insecure, clientMemory, onWarning, limits };
+  const options = { listen, advertise, tls, access, insecure, clientMemory, onWarning, limits, optionNames: FLAGS };
   if (!usesGrpc(settings)) return security.keepCurrent(new WsTransport(options));
   const { GrpcTransport } = await import('@lolraft/transport-grpc');
   return security.keepCurrent(new GrpcTransport(options));

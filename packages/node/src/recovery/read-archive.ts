@@ -1,5 +1,5 @@
 import type { ArchivedPosition, ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
-import { type Archive, CorruptionError, type RaftHost } from '@lolraft/raft-core';
+import type { Archive, RaftHost } from '@lolraft/raft-core';
 import { eraOf, errorMessage, forEachLimited, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
 import { type GroupBackup, listGroupBackups } from '../archive/group-parts.js';
 import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
@@ -82,17 +82,18 @@ async function endOfLog(
 async function otherGroups(archive: Archive, history: string, signal: AbortSignal): Promise<ArchivedPosition[]> {
   const positions: ArchivedPosition[] = [];
   await forEachLimited(await listGroupBackups(archive, history, signal), CONCURRENT_READS, async ([group, backups]) => {
-    positions.push({ group, ...(await endOfNewest(archive, backups, signal)) });
+    const end = await endOfNewest(archive, backups, signal);
+    if (end !== undefined) positions.push({ group, ...end });
   });
   return positions;
 }
 
-/** Where the newest backup with an intact header ends. @throws {CorruptionError} if the group has none. */
+/** Where the newest backup with an intact header ends. Damaged ones have no writes that a restore could keep. */
 async function endOfNewest(
   archive: Archive,
   backups: readonly GroupBackup[],
   signal: AbortSignal,
-): Promise<{ readonly index: number; readonly term: number }> {
+): Promise<{ readonly index: number; readonly term: number } | undefined> {
   for (const { name } of backups)
     try {
       const { index, term } = await readResourceHeader(archive.get(name, signal));
@@ -100,7 +101,7 @@ async function endOfNewest(
     } catch (error) {
       if (!isDamage(error)) throw error;
     }
-  throw new CorruptionError(`${backups[0]?.name} is damaged, and its group has no intact backup`);
+  return undefined;
 }
 
 /**

@@ -8,6 +8,7 @@ const DESCRIBED_GROUPS = 5;
 const OTHER_GROUPS =
   ', and sets the groups other than main back to their last backups. To keep only such a group, copy its newest ' +
   'backup below groups/, recover, and restore the copy under another name (docs/reference/groups.md#one-group)';
+const OWN_ENTRIES = '. The entries of elections and backups count too: "raftctl archive log" shows the real writes';
 const PRUNED = ', but newer backups replace those of groups other than main: copy the ones that you need now';
 
 /** The last entry of a group that an archive has. */
@@ -78,12 +79,13 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
   const finding = `the archive ${location}, as of ${date}, has writes that this recovery drops: ${dropped.join('; ')}`;
   if (check.dropArchived === true)
     return [`${finding}. They stay in its history ${history}${archived.hasGroups === true ? PRUNED : ''}`];
+  // The archive has a log only of its first group, and none with shards, which lack `hasGroups`.
+  const isInLog = archived.hasGroups !== undefined && behind.every(({ ahead }) => ahead === positions?.[0]);
   return refuseRecovery(
     `${finding}. To keep them, restore instead, on empty nodes: "raftctl init --from ${location} --cluster ` +
       `${history}"${parametersHint(location)} (docs/runbooks/backup-and-restore.md). ` +
       `That drops all writes after that date${archived.hasGroups === true ? OTHER_GROUPS : ''}. ` +
-      'To recover without the archived writes, add --drop-archived. The entries of elections and backups count as ' +
-      'writes here: "raftctl archive log" shows whether there are others',
+      `To recover without the archived writes, add --drop-archived${isInLog ? OWN_ENTRIES : ''}`,
   );
 }
 

@@ -88,7 +88,11 @@ export function callerProblem(port: DataPort, origin: string, hasCertificate: bo
     'call it directly on its machine',
   );
   if (access.type === 'refused') return access.problem;
-  return access.type === 'needsCertificate' && !hasCertificate ? NEEDS_CERTIFICATE : undefined;
+  if (access.type === 'allowed' || hasCertificate) return undefined;
+  return (
+    `this caller is beyond loopback (${origin}), and ${NEEDS_CERTIFICATE}. A proxy that ends TLS passes on no ` +
+    `certificate: set ${port.optionNames.policy}, and use tokens there`
+  );
 }
 
 /** @throws {InsecurePortError} if the rule refuses one of the ports. */

@@ -1,7 +1,7 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { isLoopback } from '../../src/security/loopback.js';
-import { checkPorts, type DataPort, hostOf, InsecurePortError, portAccess } from '../../src/internal.js';
+import { callerProblem, checkPorts, type DataPort, hostOf, InsecurePortError, portAccess } from '../../src/internal.js';
 
 describe('isLoopback', () => {
   it('accepts every spelling of a loopback address', () => {
@@ -66,6 +66,14 @@ describe('the rule for ports', () => {
     expect(typeOf({ tls })).to.equal('needsCertificate');
     expect(typeOf({ tls: {} })).to.equal('refused');
     expect(typeOf({ tls: { require: 'everybody' } })).to.equal('refused');
+  });
+
+  it('tells the caller of a proxy that its certificate does not arrive', () => {
+    const local = { ...open, hosts: ['127.0.0.1'], tls };
+    expect(callerProblem(local, 'a proxy has set via', false)).to.match(
+      /has set via.*needs a certificate.*POLICY-FLAG/,
+    );
+    expect(callerProblem(local, 'a proxy has set via', true)).to.equal(undefined);
   });
 
   it('names the refused port and the ways out', () => {

@@ -32,8 +32,11 @@ function raftctl(...args: string[]): Promise<string> {
 export function testRecovery({ hasShards }: { readonly hasShards: boolean }): void {
   const cluster = new LocalCluster();
   const archive = (): FsArchive => new FsArchive(cluster.path('archive'));
-  const REFUSED =
-    /^[1-9] .*has writes that this recovery drops: group main up to.*raftctl init --from.*--drop-archived/s;
+  const REFUSED = new RegExp(
+    '^[1-9] .*has writes that this recovery drops: group main up to.*raftctl init --from.*--drop-archived' +
+      (hasShards ? '(?!.*archive log)' : '.*archive log'),
+    's',
+  );
   const offline = (into: string, ...flags: string[]): Promise<string> =>
     raftctl('recover', cluster.path('n1'), '--into', cluster.path(into), '--yes-i-know', ...flags);
 
