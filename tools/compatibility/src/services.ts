@@ -151,7 +151,9 @@ const lockTokens: Service = {
     await cluster.run('lock', ['quota', 'sessions=77']);
   },
   write: takeToken,
-  contents: (cluster) => cluster.run('lock', ['quota', '--json']),
+  // The recordings have the default of `sessionRequests` from before cluster version 11, which a restore reaches.
+  contents: async (cluster) =>
+    (await cluster.run('lock', ['quota', '--json'])).replace('"sessionRequests":65536', '"sessionRequests":1024'),
 };
 
 function app(name: string, program: Program, isSharded: boolean, ...variant: readonly string[]): Service {

@@ -15,7 +15,7 @@ function stepOf({ language, text }: Block): string {
   return `cat > ${/^\/\/ (\S+)\n/.exec(text)![1]} <<'END_OF_FILE'\n${text}END_OF_FILE\n`;
 }
 
-/** An app that logs calls, in place of the guide's `shop.mts` before and after its edit. */
+/** Another app, in place of the guide's `shop.mts` before and after its edit. */
 type Versions = readonly [first: string, second: string];
 
 function guideBlocks(versions?: Versions): Block[] {

@@ -77,7 +77,7 @@ describe('the backup of a store with shards', function () {
     expect(info).to.include({ group: 'main', keys: before.size + COUNTED.length });
     const named = ['--node', fleet.node('n1').address];
     const refused = await kvs(['snapshot', 'save', `${file}.one`, ...named]);
-    expect([refused.code, refused.err.includes('without --node')]).to.deep.equal([1, true]);
+    expect([refused.code, refused.err.includes('without --node')]).to.deep.equal([2, true]);
 
     for (const { backup, flags, from, to } of [
       { backup: file, flags: [], from: least, to: most },

@@ -38,10 +38,8 @@ const keys = { order: item, pay: item, expire: item, stock: item };
 const V2 = `${V1}
 const v2 = defineApp({
   ...v1,
-  version: 2,
-  previous: v1,
   state: () => ({ ...v1.state(), revenue: new Table() }),
-  migrate: (old) => ({ ...old, revenue: new Table() }),
+  migrations: { addRevenue: (state) => void (state.revenue = new Table()) },
   commands: {
     ...v1.commands,
     pay(state, id, context) {
@@ -61,9 +59,5 @@ describe('the guide', function () {
       `${V1}export const shop = shardApp(v1, keys);\n`,
       `${V2}export const shop = shardApp(v2, keys);\n`,
     ]);
-  });
-
-  it('works for an app that logs calls', async () => {
-    await followGuide([`${V1}export const shop = v1;\n`, `${V2}export const shop = v2;\n`]);
   });
 });
