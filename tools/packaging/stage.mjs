@@ -9,10 +9,15 @@ import { copyPublished, find } from './copies.mjs';
 import { withoutDeadLinks } from './links.mjs';
 import { buildPackages, publishedPackages } from './packages.mjs';
 
-/** Bundled dependencies, each with the only module that lol imports. protobufjs is mostly a parser and its builds. */
-const BUNDLED = { protobufjs: 'minimal.js' };
+/** Bundled dependencies, each with the only modules that lol loads. Most of each is other builds or other features. */
+const BUNDLED = {
+  protobufjs: ['minimal.js'],
+  'sorted-btree': ['b+tree.js', 'extended/diffAgainst.js'],
+  // A tool that turns lol into CommonJS, such as Jest, loads the second.
+  croner: ['dist/croner.js', 'dist/croner.cjs'],
+};
 /** The files of a bundled dependency that stay although no module loads them. */
-const METADATA = ['package.json', 'LICENSE', 'index.d.ts', 'minimal.d.ts'];
+const METADATA = ['package.json', 'LICENSE', 'index.d.ts', 'minimal.d.ts', 'b+tree.d.ts', 'interfaces.d.ts'];
 
 /** The files below a folder, as relative paths with slashes. */
 function filesIn(folder) {
@@ -20,9 +25,9 @@ function filesIn(folder) {
   return entries.map((each) => path.relative(folder, path.join(each.parentPath, each.name)).replaceAll(path.sep, '/'));
 }
 
-/** A CommonJS module and the files of its package that it requires, directly or not. */
-function requiredFiles(entry) {
-  const found = new Set([entry]);
+/** Modules, and the files of their package that they require, directly or not. */
+function requiredFiles(entries) {
+  const found = new Set(entries);
   for (const file of found) {
     const code = compactCode(file, readFileSync(file, 'utf8'));
     for (const [, name] of code.matchAll(/\brequire\(['"](\.[^'"]*)['"]\)/g))
@@ -34,7 +39,7 @@ function requiredFiles(entry) {
 /** Copies the used files of an installed package and its dependencies into a staged package's `node_modules`. */
 function bundleDependency(name, from, into) {
   const folder = realpathSync(find(name, from));
-  const required = name in BUNDLED ? requiredFiles(path.join(folder, BUNDLED[name])) : undefined;
+  const required = name in BUNDLED ? requiredFiles(BUNDLED[name].map((file) => path.join(folder, file))) : undefined;
   const isUsed = (file) =>
     required === undefined ? !file.endsWith('.md') : METADATA.includes(file) || required.has(path.join(folder, file));
   for (const file of filesIn(folder).filter(isUsed))

@@ -26,7 +26,7 @@ const ALLOWED = [
   /^examples\/python\/\w+\.py$/,
 ];
 /** Dependencies that come inside a package. Their browser builds are left out. */
-const BUNDLED = /^node_modules\/(protobufjs|long)\/(?!dist\/)/;
+const BUNDLED = /^node_modules\/((protobufjs|long|sorted-btree)\/(?!dist\/)|croner\/(?!dist\/.*umd))/;
 /** Packages are ES modules. Each supported Node can `require` them, which this check does not know. */
 const ESM_ONLY: ReadonlySet<string> = new Set(['CJSResolvesToESM']);
 
@@ -54,7 +54,8 @@ describe('packed packages', () => {
 
   it('bring the licence of each dependency that is inside them', () => {
     const files = packages.flatMap(contentsOf).filter((file) => /^node_modules\/[^/]+\/LICENSE$/.test(file));
-    expect(files).to.have.members(['node_modules/protobufjs/LICENSE', 'node_modules/long/LICENSE']);
+    const names = ['protobufjs', 'long', 'sorted-btree', 'croner'];
+    expect(files).to.have.members(names.map((name) => `node_modules/${name}/LICENSE`));
   });
 
   it('of apps bring their commands in bundles, with the licences of what is in these', () => {
