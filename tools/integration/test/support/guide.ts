@@ -25,11 +25,9 @@ function guideBlocks(versions?: Versions): Block[] {
     app.text,
     applyDiff(app.text, diff.text.slice(APP.length)),
   ];
-  return blocks.map((block) => {
-    if (block === app || block === diff) return { ...app, text: (block === app ? first : second)! };
-    // A version is in force only once all nodes have it.
-    return versions ? { ...block, text: block.text.replace('paid 230, and 6', 'paid 200, and 6') } : block;
-  });
+  return blocks.map((block) =>
+    block === app || block === diff ? { ...app, text: (block === app ? first : second)! } : block,
+  );
 }
 
 export async function followGuide(versions?: Versions): Promise<void> {
@@ -50,7 +48,7 @@ export async function followGuide(versions?: Versions): Promise<void> {
       .and.match(/^order [\w-]+ is shipped$/m);
     // A node reports a peer that stays down for some seconds, as one does that restarts on a busy machine.
     expect(err.replaceAll(/dialling n\d failed|under-replicated/g, ''), err)
-      .to.include(versions ? 'version 2 of shop is in force' : 'the migration addRevenue is applied')
+      .to.include('the migration addRevenue is applied')
       .and.not.match(/replica|replay|stopped|failed/);
   } finally {
     rmSync(folder, { recursive: true, force: true });
