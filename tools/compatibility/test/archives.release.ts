@@ -69,7 +69,8 @@ for (const release of releases('archives'))
         expectNoAlarm(cluster);
         const backups = (await verifyHistories(cluster, service)).clusters.at(-1)?.backups ?? [];
         // The restart brings a second backup, unless the first is of a log of changes and records the same app build.
-        const recordsBuild = name.startsWith('ledger-changes') && release !== '1e64c76';
+        // That includes the version of SQLite, which has risen since the recordings.
+        const recordsBuild = name === 'ledger-changes' && release !== '1e64c76';
         // The switch has a backup of its own. The leader takes one of each version that lasts long enough.
         if (backsUpSwitch) expect(backups).to.have.length.within(2, name === 'class-app' ? 5 : 4);
         else if (!service.isSharded) expect(backups).to.have.length(recordsBuild ? 1 : 2);
