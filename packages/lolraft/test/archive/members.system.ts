@@ -80,7 +80,6 @@ describe('the folder of an archive', function () {
     await using cluster = await new ArchivedCluster().useMembers('n1', 'n2', 'n3');
     const starts = [cluster.start('n1'), cluster.start('n2'), cluster.start('n3', { backup: undefined })] as const;
     const [node] = await Promise.all(starts);
-    await node.commands.add('a');
     const lead = async (id: string): Promise<void> => {
       const leader = await until(
         () => [...cluster.nodes.values()].find(({ raft }) => raft.status().role === 'leader'),
@@ -88,11 +87,16 @@ describe('the folder of an archive', function () {
       );
       if (leader.id !== id) await leader.raft.transferLeadership(nodeId(id));
     };
+    // A former leader whose entries the archive lacks reports its own lag instead, so the archive gets them first.
+    await lead('n2');
+    await node.commands.add('a');
+    await cluster.archived(node);
     await lead('n3');
     await node.commands.add('b');
-    await until(() => problemOf(node).includes('gets nothing from the leader'), 'the report');
+    // A follower pauses a hundred times as long as its last listing took, which a busy machine stretches to minutes.
+    await until(() => problemOf(node).includes('gets nothing from the leader'), 'the report', 280_000);
     expect(node.metrics()).to.match(/^lol_archive_problem 1$/m);
     await lead('n2');
     await until(() => !problemOf(node).includes('gets nothing'), 'its end');
-  });
+  }).timeout(300_000);
 });
