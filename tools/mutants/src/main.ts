@@ -116,6 +116,7 @@ async function runSuites(
     if (!suite.covers(mutant)) continue;
     const startedAt = performance.now();
     const before = record.get(mutant.name)?.kills[suite.name] ?? undefined;
+    if (before !== undefined) await suite.prepare?.(before);
     const kill = await confirmKill(
       (timeoutMs) => workspace.with(mutant, () => suite.run(mutant, before, timeoutMs)),
       (found) => suite.runBaseline(found),

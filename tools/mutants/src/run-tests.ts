@@ -1,5 +1,6 @@
-// A process that runs test files, up to the first failure. Its arguments are the timeout of a test in milliseconds, and
-// the files. Writes one JSON line per event to file descriptor 3, so that the parent knows which test is running.
+// A process that runs test files, up to the first failure. Its arguments are the timeout of a test in milliseconds, the
+// full title of the only test to run or '' for all, and the files. It writes one JSON line per event to file
+// descriptor 3, so that the parent knows which test is running.
 import { once } from 'node:events';
 import { writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
@@ -24,8 +25,9 @@ const guard = new Worker(new URL('./guard.js', import.meta.url));
 await once(guard, 'message');
 guard.unref();
 
-const [timeout, ...files] = process.argv.slice(2);
+const [timeout, title = '', ...files] = process.argv.slice(2);
 const mocha = new Mocha({ bail: true, timeout: Number(timeout), reporter: Silent });
+if (title !== '') mocha.grep(new RegExp(`^${RegExp.escape(title)}$`));
 for (const file of files) mocha.addFile(file);
 await mocha.loadFilesAsync();
 emit({ type: 'loaded' });

@@ -42,6 +42,8 @@ export interface Suite {
   readonly name: string;
   /** Whether the suite covers the mutant's project. */
   covers(mutant: Mutant): boolean;
+  /** Runs before the mutant is applied, with the mutant's previous kill. */
+  prepare?(before: Kill): Promise<void>;
   /**
    * Runs with the mutant applied. Returns the kill, or undefined if the mutant survives.
    * @param before The previous kill, which is tried first.
@@ -307,6 +309,8 @@ function stagesOf(stages: Readonly<Record<string, readonly Stage[]>>, mutant: Mu
   return (stages[projectOf(mutant)] ?? []).filter(({ sources }) => sources?.test(file) !== false);
 }
 
+const testKey = ({ project, file, title }: TestKill): string => `${project} ${file} ${title}`;
+
 /** Projects whose tests use real disks, sockets and clocks. A failure there counts only if it repeats. */
 const REAL_TIME =
   /raftctl|transport-ws|transport-grpc|app-bridge|storage-rocksdb|storage-wal|data-directory|integration/;
@@ -348,6 +352,10 @@ export class Tests implements Suite {
   readonly #stages: Readonly<Record<string, readonly Stage[]>>;
   /** Test files that are known to pass without any mutant. */
   readonly #green = new Set<string>();
+  /** Whether a test passes without any mutant and without the other tests of its file, by `testKey`. */
+  readonly #passesAlone = new Map<string, boolean>();
+  /** The kills by a test that ran without the other tests of its file. */
+  readonly #killedAlone = new WeakSet<Kill>();
 
   /** With custom `stages`, the suite covers only their projects. */
   constructor(workspace: Workspace, name = 'tests', stages = STAGES) {
@@ -360,8 +368,23 @@ export class Tests implements Suite {
     return this.#stages === STAGES || projectOf(mutant) in this.#stages;
   }
 
+  /** Finds out whether the previous killing test can run alone, which takes a fraction of its file's time. */
+  async prepare(before: Kill): Promise<void> {
+    if (before.by !== 'test' || this.#passesAlone.has(testKey(before))) return;
+    if (!testsIn(this.#workspace, before).includes(before.file)) return;
+    const { failure, milliseconds } = await this.#measure(before, before.title);
+    this.#passesAlone.set(testKey(before), failure === undefined && milliseconds !== undefined);
+  }
+
   async run(mutant: Mutant, before: Kill | undefined, timeoutMs: number): Promise<Kill | undefined> {
     const hint = before?.by === 'test' ? before : undefined;
+    if (hint !== undefined && this.#passesAlone.get(testKey(hint)) === true) {
+      const failed = await this.#run(hint.project, [hint.file], { timeoutMs, only: hint.title });
+      if (failed?.kill.title === hint.title) {
+        this.#killedAlone.add(failed.kill);
+        return failed.kill;
+      }
+    }
     if (hint !== undefined && testsIn(this.#workspace, hint).includes(hint.file)) {
       const failed = await this.#run(hint.project, [hint.file], { timeoutMs });
       if (failed !== undefined) return failed.kill;
@@ -379,16 +402,25 @@ export class Tests implements Suite {
   async runBaseline(kill: Kill): Promise<Baseline> {
     if (kill.by !== 'test') return {};
     const key = `${kill.project} ${kill.file}`;
-    // Never use the cache for a hang: the machine may just be slow right now.
-    if (kill.how !== 'hangs' && this.#green.has(key)) return {};
+    const isAlone = this.#killedAlone.has(kill);
+    // An earlier pass does not count for a hang: the machine may just be slow right now.
+    if (kill.how !== 'hangs' && (isAlone || this.#green.has(key))) return {};
+    const baseline = await this.#measure(kill, isAlone ? kill.title : undefined);
+    if (!isAlone && baseline.failure === undefined) this.#green.add(key);
+    return baseline;
+  }
+
+  /** Runs the file of a kill, or one test of it. If no test has the title `only`, the result has no duration. */
+  async #measure(kill: TestKill, only: string | undefined): Promise<Baseline> {
     const durations = new Map<string, number>();
     const failed = await this.#run(kill.project, [kill.file], {
       timeoutMs: MOCHA_TIMEOUT_MS,
+      only,
       onDuration: (title, milliseconds) => durations.set(title, Math.max(milliseconds, durations.get(title) ?? 0)),
     });
-    if (failed === undefined) this.#green.add(key);
-    // The whole file has run, so the failing test may be another than the killing one.
+    // If the whole file has run, the failing test may be another than the killing one.
     const failure = failed && `${failed.kill.title}: ${failed.message}`;
+    if (only !== undefined) return { failure, milliseconds: durations.get(only) };
     // A hook has no duration of its own, so the longest one stands in for it.
     return { failure, milliseconds: durations.get(kill.title) ?? Math.max(...durations.values()) };
   }

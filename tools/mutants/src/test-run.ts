@@ -33,6 +33,8 @@ const SILENCE_AFTER_TIMEOUT_MS = 35_000;
 export interface RunOptions {
   /** The timeout of a test that sets none. */
   readonly timeoutMs: number;
+  /** The full title of the only test to run. Default: all tests of the files. */
+  readonly only?: string | undefined;
   /** The process is killed after this time without an event. Default: 35 seconds more than the timeout. */
   readonly silenceMs?: number | undefined;
   /** Receives the milliseconds from the start of each test to the next event. Loading the files has the title ''. */
@@ -46,14 +48,14 @@ export interface RunOptions {
 export async function runTests(
   cwd: string,
   files: readonly string[],
-  { timeoutMs, silenceMs = timeoutMs + SILENCE_AFTER_TIMEOUT_MS, onDuration }: RunOptions,
+  { timeoutMs, only = '', silenceMs = timeoutMs + SILENCE_AFTER_TIMEOUT_MS, onDuration }: RunOptions,
 ): Promise<TestFailure | undefined> {
   const seen: { current?: TestEvent & { type: 'begin' }; failure?: TestFailure; loaded: boolean; ended: boolean } = {
     loaded: false,
     ended: false,
   };
   let lastEventAt = performance.now();
-  const { silent, stderr } = await runProcess(process.execPath, [RUNNER, String(timeoutMs), ...files], {
+  const { silent, stderr } = await runProcess(process.execPath, [RUNNER, String(timeoutMs), only, ...files], {
     cwd,
     silenceMs,
     onLine: (line) => {

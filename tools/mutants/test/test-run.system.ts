@@ -40,6 +40,14 @@ describe('a run of tests', () => {
     });
   });
 
+  it('runs only the test with exactly the given title', async () => {
+    const runOnly = (only: string) =>
+      runTests(FOLDER, [`${FOLDER}exits.js`, `${FOLDER}fails.js`], { timeoutMs: 10_000, only });
+    expect(await runOnly('a file fails')).to.include({ title: 'a file fails', how: 'fails' });
+    expect(await runOnly('a file')).to.equal(undefined);
+    expect(await runOnly('a file .*')).to.equal(undefined);
+  });
+
   it('an unhandled rejection fails the current test', async () => {
     expect(await run('throws')).to.include({ title: 'a file throws', how: 'fails' });
   });
