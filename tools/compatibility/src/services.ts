@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { until } from '@lolraft/tool-process-kit';
 import type { Cluster, Program } from './cluster.js';
 import { ROOT } from './fixtures.js';
 
@@ -151,9 +152,15 @@ const lockTokens: Service = {
     await cluster.run('lock', ['quota', 'sessions=77']);
   },
   write: takeToken,
-  // The recordings have the default of `sessionRequests` from before cluster version 11, which a restore reaches.
-  contents: async (cluster) =>
-    (await cluster.run('lock', ['quota', '--json'])).replace('"sessionRequests":65536', '"sessionRequests":1024'),
+  // Cluster version 11, which a restore reaches, must raise the default of `sessionRequests`, and no lower one may.
+  // The recordings have the former default.
+  async contents(cluster) {
+    const quotas = (): Promise<string> => cluster.run('lock', ['quota', '--json']);
+    if ((await cluster.statuses()).every(({ clusterVersion }) => clusterVersion < 11)) return await quotas();
+    const raised = '"sessionRequests":65536';
+    await until(async () => (await quotas()).includes(raised), 'the default of sessionRequests has risen');
+    return (await quotas()).replace(raised, '"sessionRequests":1024');
+  },
 };
 
 function app(name: string, program: Program, isSharded: boolean, ...variant: readonly string[]): Service {
