@@ -4,7 +4,8 @@
  * 1. A group is listed (`group-lister.ts`) before its first backup. That follows one `logInterval` after it is noticed.
  *    A slow creation may use up that time, so a group that changes in the next `logInterval` is saved once more, which
  *    covers its first writes. It is saved again on the schedule, and after a change of its voters or app version.
- * 2. A group that fails or is lost is reported, keeps its backups, and stops no other.
+ * 2. A group that fails or is lost is reported, keeps its backups, and stops no other. A group that is listed as ended
+ *    needs no backup, so it is not reported if a new leader cannot confirm its end, as while a node is down.
  * 3. A backup is deleted only after a newer one was read back, or once the retention has passed since the group ended.
  *    As for `main`, the leader first looks for the parts of a clone (`foreign-check.ts`).
  * 4. Each backup is bound to a new entry of `main`, which is stored first (`group-parts.ts`). So the logs of clones
@@ -278,7 +279,16 @@ export class GroupBackups {
   /** Finds what has become of a group. @returns whether to save it now. */
   async #examine(census: GroupCensus, id: GroupId, job: Job): Promise<boolean> {
     const { schedule } = this.#deps;
-    const fate = job.local === 'deleted' ? 'ended' : await census.fateOf(id);
+    const unconfirmed = (err: unknown): undefined => {
+      if (job.isStored || this.#lister.list?.groups.get(id)?.state !== 'ended') throw err;
+      this.#log.debug({ group: id, err }, 'the end of the group is not confirmed yet');
+    };
+    const fate = job.local === 'deleted' ? 'ended' : await census.fateOf(id).catch(unconfirmed);
+    if (fate === undefined) {
+      job.failure = undefined;
+      this.#retryLater(job, MAX_RETRY);
+      return false;
+    }
     job.isStored = fate === 'stored';
     job.hasEnded = this.#lister.note(id, fate) === 'ended';
     const wantedAt = (job.changedAt ?? Infinity) + schedule.logInterval;
@@ -351,12 +361,6 @@ export class GroupBackups {
     } catch (err) {
       if (signal.aborted) return;
       this.#retryLater(job, MAX_RETRY);
-      // A group that has ended needs no backup. While a node is down, a new leader cannot confirm that end.
-      if (!job.isStored && this.#lister.list?.groups.get(id)?.state === 'ended') {
-        job.failure = undefined;
-        this.#log.debug({ group: id, err }, 'the end of the group is not confirmed yet');
-        return;
-      }
       const cause = causeOf(err);
       if (job.failure?.cause !== cause) this.#log.warn({ group: id, err }, 'the group cannot be saved for a backup');
       job.failure = { since: job.failure?.since ?? since, cause };
