@@ -166,6 +166,7 @@ export { RESTORE_TERM_GAP } from './model/lead-tokens.js';
 export { checkLeadWork, Leads } from './node/app/leads.js';
 export { drawHex128, drawStoreId } from './model/ids.js';
 export { grants, roleOf, isForwardable, ACCESS_ROLES } from './model/access.js';
+export { findMethod } from './model/service-description.js';
 export { invariant } from './model/errors.js';
 export { isEntryKind, ENTRY_HEADER_BYTES, MAX_WINDOW } from './model/entry.js';
 export {

@@ -131,8 +131,8 @@ describe('the files of a node', function () {
       .replace('9464', String(http));
     writeFileSync(file('node.jsonc'), config);
     running = start(['serve', '--config', 'node.jsonc'], {});
-    running.stdout?.resume();
-    running.stderr?.resume();
+    let log = '';
+    for (const stream of [running.stdout, running.stderr]) stream?.on('data', (chunk) => (log += String(chunk)));
     const health = (): Promise<Ended> => kvs(['health', '--config', 'node.jsonc']);
     await until(() => isListening(http), 'the node listens');
     let response = await health();
@@ -141,5 +141,7 @@ describe('the files of a node', function () {
     const call = ['get', 'greeting', '--endpoints', address, '--tls-ca', 'ca.pem'];
     expect((await kvs([...call, '--token-file', 'dashboard.token'])).code).to.equal(3);
     expect((await kvs(call)).err).to.include('no token');
+    await until(() => log.includes('no token'), 'the node logs the caller without a token');
+    expect(log, 'a reader causes no refusal').not.to.include('needs the role');
   });
 });

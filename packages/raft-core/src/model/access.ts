@@ -1,4 +1,4 @@
-import { findDuplex, type MethodDescription, type MethodRole, type ServiceDescription } from './service-description.js';
+import { findDuplex, findMethod, type MethodRole, type ServiceDescription } from './service-description.js';
 import type { AnyRequest, ServiceRequest } from './service.js';
 
 /**
@@ -39,22 +39,12 @@ export function roleOf(request: AnyRequest, services: readonly ServiceDescriptio
       // Without settings, the request only reads the current values.
       return request.settings.size === 0 ? 'read' : 'admin';
     case 'invoke':
-      return roleIn(services, request, 'unary');
+      return findMethod(services, request, 'unary')?.role ?? 'admin';
     case 'invokeStream':
-      return roleIn(services, request, 'stream');
+      return findMethod(services, request, 'stream')?.role ?? 'admin';
     case 'invokeDuplex':
       return findDuplex(services, request)?.role ?? 'admin';
   }
-}
-
-function roleIn(
-  services: readonly ServiceDescription[],
-  { service, method }: { readonly service: string; readonly method: string },
-  kind: MethodDescription['kind'],
-): AccessRole {
-  const methods = services.find(({ name }) => name === service)?.methods;
-  const found = methods !== undefined && Object.hasOwn(methods, method) ? methods[method] : undefined;
-  return found?.kind === kind ? found.role : 'admin';
 }
 
 /** The requests that a node forwards to the leader, after checking the caller's role. */

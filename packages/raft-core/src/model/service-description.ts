@@ -59,10 +59,10 @@ export function findMethod<M extends MethodDescription, K extends M['kind']>(
   services: readonly { readonly name: string; readonly methods: Readonly<Record<string, M>> }[],
   { service, method }: { readonly service: string; readonly method: string },
   kind: K,
-): Extract<M, { readonly kind: K }> | undefined {
+): (M & { readonly kind: K }) | undefined {
   const methods = services.find(({ name }) => name === service)?.methods;
   const found = methods !== undefined && Object.hasOwn(methods, method) ? methods[method] : undefined;
-  return found?.kind === kind ? (found as Extract<M, { readonly kind: K }>) : undefined;
+  return found?.kind === kind ? (found as M & { readonly kind: K }) : undefined;
 }
 
 /** The bidirectional streaming method of that name, if any. */

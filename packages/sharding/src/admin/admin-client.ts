@@ -65,7 +65,7 @@ export class AdminClient {
       const view = await this.view();
       return view.map.epoch === 0 ? undefined : view;
     } catch (error) {
-      // Every role may read the map, but a node reports an unknown method only to administrators.
+      // Every role may read the map, but a node of 0.4.0 reports an unknown method only to administrators.
       if (error instanceof MethodNotFoundError || error instanceof PermissionDeniedError) return undefined;
       throw error;
     }

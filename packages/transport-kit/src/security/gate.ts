@@ -1,5 +1,6 @@
 import {
   InternalError,
+  MethodNotFoundError,
   OverloadedError,
   PermissionDeniedError,
   UnauthenticatedError,
@@ -11,7 +12,15 @@ import {
   type ServiceDescription,
   type TransportHandlers,
 } from '@lolraft/raft-core';
-import { type Failure, responderOf, callHandler, grants, isForwardable, roleOf } from '@lolraft/raft-core/internal';
+import {
+  type Failure,
+  responderOf,
+  callHandler,
+  findMethod,
+  grants,
+  isForwardable,
+  roleOf,
+} from '@lolraft/raft-core/internal';
 import { duplexResponses } from '../server/served-duplex.js';
 import { Authenticator, type Caller, type ConnectionCredentials } from './authenticator.js';
 import { checkPolicy, type AccessPolicy } from './access-policy.js';
@@ -149,6 +158,7 @@ export class ConnectionGuard {
    * @param needs Returns the role that a request needs. By default, its type and `services` determine that.
    * @throws {UnauthenticatedError}
    * @throws {PermissionDeniedError}
+   * @throws {MethodNotFoundError} in place of that, for a unary method that `services` lacks.
    * @throws {UnavailableError} if the caller should try another node.
    * @throws {OverloadedError} if a connection limit is reached.
    * @throws {RaftError} from `needs`.
@@ -182,6 +192,9 @@ export class ConnectionGuard {
       return;
     }
     if (grants(caller.role, needed)) return;
+    // Clients call methods to find out what a node runs, such as shards. That is no attempt beyond their role.
+    if (request.type === 'invoke' && services !== undefined && findMethod(services, request, 'unary') === undefined)
+      throw new MethodNotFoundError(request.service, request.method);
     throw new PermissionDeniedError(`${request.type} needs the role ${needed}, and ${caller.name} has ${caller.role}`);
   }
 
@@ -219,7 +232,8 @@ export function guarded(handlers: ServiceHandlers, guard: ConnectionGuard, remot
     try {
       guard.check(request, context, handlers.services, handlers.roleOf);
     } catch (error) {
-      if (error instanceof Error) handlers.onRefused(`${request.type} was refused: ${error.message}`, remote);
+      if (error instanceof Error && !(error instanceof MethodNotFoundError))
+        handlers.onRefused(`${request.type} was refused: ${error.message}`, remote);
       throw error;
     }
   };

@@ -1,5 +1,6 @@
 import {
   DEFAULT_GROUP,
+  MethodNotFoundError,
   type AccessRole,
   type AnyRequest,
   type CallContext,
@@ -233,7 +234,7 @@ describe('a gate', () => {
     expect(codeOf(connectionGuard, 'query', context(token))).to.equal('UNAUTHENTICATED');
   });
 
-  it('requires the declared role for an app method, and admin for an unknown one', () => {
+  it('requires the declared role for an app method, and passes an unknown one on only for admin', () => {
     const methods = {
       Look: { kind: 'unary', role: 'read' },
       Take: { kind: 'unary', role: 'write' },
@@ -254,10 +255,13 @@ describe('a gate', () => {
       connectionGuard.check({ type: 'invokeDuplex', service: 'app.v1.App', method }, context(token), services);
     expect(talk('Talk')).not.to.throw();
     expect(talk('Change')).to.throw('needs the role write');
-    for (const unknown of [talk('Look'), talk('toString'), call('invoke', 'Talk')])
+    for (const unknown of [talk('Look'), talk('toString'), call('invokeStream', 'Talk')])
       expect(unknown).to.throw('needs the role admin');
-    for (const unknown of [call('invoke', 'Watch'), call('invoke', 'toString'), call('invoke', 'Look', 'app.v1.Other')])
-      expect(unknown).to.throw('needs the role admin');
+    for (const unknown of [
+      ...['Talk', 'Watch', 'toString'].map((method) => call('invoke', method)),
+      call('invoke', 'Look', 'app.v1.Other'),
+    ])
+      expect(unknown).to.throw(MethodNotFoundError);
   });
 
   it('guards every kind of call', async () => {
@@ -266,7 +270,13 @@ describe('a gate', () => {
     const unguarded = (): never => expect.fail('it was let through');
     const handlers = guarded(
       {
-        services: [{ name: 'app.v1.App', methods: {}, duplex: { Change: { role: 'write' } } }],
+        services: [
+          {
+            name: 'app.v1.App',
+            methods: { Change: { kind: 'unary', role: 'write' } },
+            duplex: { Change: { role: 'write' } },
+          },
+        ],
         ...{ onCall: unguarded, onStream: unguarded, onDuplex: unguarded },
         onRefused: (reason) => refused.push(reason),
       },
@@ -281,6 +291,9 @@ describe('a gate', () => {
     expect(() => handlers.onStream({ type: 'invokeStream', ...method, payload }, context(token))).to.throw('role');
     expect(() => handlers.onDuplex?.({ type: 'invokeDuplex', ...method }, nothing(), context(token))).to.throw('role');
     expect(refused).to.have.length(3);
+    const unknown = handlers.onCall({ type: 'invoke', ...method, method: 'Other', payload }, context(token));
+    expect(await unknown.catch((error: unknown) => error)).to.include({ code: 'METHOD_NOT_FOUND' });
+    expect(refused, 'an unknown method is not reported as a refusal').to.have.length(3);
   });
 
   it('ends both directions of a stream once access is revoked', async () => {
