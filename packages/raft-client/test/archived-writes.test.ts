@@ -33,6 +33,16 @@ describe('the archive as a survivor', () => {
     expect(warning).to.include('also of a, b.').and.include('newer backups replace those of groups');
   });
 
+  it('names the damaged backups of groups, whatever the result of the comparison', () => {
+    const damaged = { ...archived, damaged: ['a/1', 'b/1', 'c/1', 'd/1', 'e/1', 'f/1', 'g/1'] };
+    const at = (lastIndex: number, dropArchived: boolean) =>
+      checkArchivedWrites(damaged, { survivors: [{ group: 'g', lastTerm: 5, lastIndex }], dropArchived });
+    const warning = /damaged backups in \/a were not compared.*a\/1, b\/1, c\/1, d\/1, e\/1, and 2 more/;
+    expect(at(100, false).join()).to.match(warning);
+    expect(at(99, true).join()).to.match(warning).and.include('stay in its history');
+    expect(() => at(99, false)).to.throw(warning);
+  });
+
   it('needs consent if the archive cannot be read', () => {
     const unread = (dropArchived: boolean) =>
       checkArchivedWrites({ failure: 'denied' }, { survivors: [], dropArchived });

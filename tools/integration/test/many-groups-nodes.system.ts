@@ -238,6 +238,8 @@ describe('raftctl and the groups of a node that is down', function () {
     expect(refused.text, 'the log has no write of eu').not.to.include('archive log');
     const recovered = await runWith(...words, '--drop-archived');
     expect([recovered.code, recovered.text.includes('lacks: duo.')], recovered.text).to.deep.equal([0, true]);
+    for (const { text: said } of [refused, recovered])
+      expect(said).to.match(/damaged backups .*\/damaged\/\d+-999999-.*\/eu\/\d+-999999-/);
   });
 
   it('retires it only with consent if it may have the only copy of a group', async () => {

@@ -1,7 +1,7 @@
 import type { ArchivedPosition, ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
-import type { Archive, RaftHost } from '@lolraft/raft-core';
+import { type Archive, CorruptionError, type RaftHost } from '@lolraft/raft-core';
 import { eraOf, errorMessage, forEachLimited, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
-import { type GroupBackup, listGroupBackups } from '../archive/group-parts.js';
+import { listGroupBackups } from '../archive/group-parts.js';
 import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
 import { type Backup, lastSegments, listBackups, SHARDS } from '../archive/parts.js';
 import { readPositions } from '../archive/positions.js';
@@ -56,8 +56,9 @@ async function newestWrites(
   const source = { location: archive.location, history, date: backup.date };
   if (backup.version === SHARDS) return { ...source, positions: await readPositions(archive, backup, signal) };
   const { date, ...end } = await endOfLog(archive, backup, signal);
-  const others = await otherGroups(archive, history, signal);
-  return { ...source, date, positions: [{ group: survivor.group, ...end }, ...others], hasGroups: others.length > 0 };
+  const { positions: others, damaged } = await otherGroups(archive, history, signal);
+  const positions = [{ group: survivor.group, ...end }, ...others];
+  return { ...source, date, positions, hasGroups: others.length > 0, hasLog: true, damaged };
 }
 
 /** The last entry that a restore of this backup reaches. */
@@ -74,34 +75,35 @@ async function endOfLog(
     if (read instanceof Error) damage = read;
     else return { date, index, term: read.at(-1)?.batch.term(index) ?? 0 };
   if (damage !== undefined) throw damage;
-  const header = await readResourceHeader(archive.get(backup.name, signal));
+  const header = await readResourceHeader(archive.get(backup.name, signal)).catch((error: unknown) => {
+    throw isDamage(error) ? new CorruptionError(`${backup.name} is damaged: ${errorMessage(error)}`) : error;
+  });
   return { date: backup.date, index: header.index, term: header.term };
 }
 
-/** Where the newest backup of each group other than `main` ends. The archive has no log of those groups. */
-async function otherGroups(archive: Archive, history: string, signal: AbortSignal): Promise<ArchivedPosition[]> {
-  const positions: ArchivedPosition[] = [];
-  await forEachLimited(await listGroupBackups(archive, history, signal), CONCURRENT_READS, async ([group, backups]) => {
-    const end = await endOfNewest(archive, backups, signal);
-    if (end !== undefined) positions.push({ group, ...end });
-  });
-  return positions;
-}
-
-/** Where the newest backup with an intact header ends. Damaged ones have no writes that a restore could keep. */
-async function endOfNewest(
+/**
+ * Where the newest intact backup of each group other than `main` ends, and which newer ones have a damaged header.
+ * The archive has no log of those groups.
+ */
+async function otherGroups(
   archive: Archive,
-  backups: readonly GroupBackup[],
+  history: string,
   signal: AbortSignal,
-): Promise<{ readonly index: number; readonly term: number } | undefined> {
-  for (const { name } of backups)
-    try {
-      const { index, term } = await readResourceHeader(archive.get(name, signal));
-      return { index, term };
-    } catch (error) {
-      if (!isDamage(error)) throw error;
-    }
-  return undefined;
+): Promise<{ readonly positions: ArchivedPosition[]; readonly damaged: string[] }> {
+  const positions: ArchivedPosition[] = [];
+  const damaged: string[] = [];
+  await forEachLimited(await listGroupBackups(archive, history, signal), CONCURRENT_READS, async ([group, backups]) => {
+    for (const { name } of backups)
+      try {
+        const { index, term } = await readResourceHeader(archive.get(name, signal));
+        positions.push({ group, index, term });
+        return;
+      } catch (error) {
+        if (!isDamage(error)) throw error;
+        damaged.push(name);
+      }
+  });
+  return { positions, damaged: damaged.sort() };
 }
 
 /**

@@ -5,6 +5,8 @@ import { refuseRecovery } from './losses.js';
 
 /** The groups whose entries a message describes. It only names further ones. */
 const DESCRIBED_GROUPS = 5;
+/** The damaged backups that a message names. It only counts further ones. */
+const NAMED_BACKUPS = 5;
 const OTHER_GROUPS =
   ', and sets the groups other than main back to their last backups. To keep only such a group, copy its newest ' +
   'backup below groups/, recover, and restore the copy under another name (docs/reference/groups.md#one-group)';
@@ -27,6 +29,10 @@ export interface ArchivedWrites {
   readonly positions: readonly ArchivedPosition[] | undefined;
   /** Whether it has groups beside `main`, which are older than `date`. Older builds report none of them. */
   readonly hasGroups?: boolean;
+  /** Whether it has the log of the first group in `positions`. With shards it has none. Older builds do not say. */
+  readonly hasLog?: boolean;
+  /** The names of the groups' backups that are newer than `positions`, and whose headers are damaged. */
+  readonly damaged?: readonly string[];
 }
 
 /**
@@ -59,6 +65,7 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
     );
   }
   const { location, history, positions } = archived;
+  const damage = damageWarnings(archived);
   const date = new Date(archived.date).toISOString();
   const behind = check.survivors.flatMap((survivor) => {
     const ahead = positions?.findLast((each) => each.group === survivor.group && isAhead(each, survivor));
@@ -75,18 +82,27 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
   if (others.length > 0) dropped.push(`also of ${others.sort().join(', ')}`);
   if (check.servesEmpty === true) dropped.push('the keys that would be served empty');
   if (dropped.length === 0)
-    return positions === undefined ? [notCompared(`the backup of ${date} in ${location} names no entries`)] : [];
+    return positions === undefined ? [notCompared(`the backup of ${date} in ${location} names no entries`)] : damage;
   const finding = `the archive ${location}, as of ${date}, has writes that this recovery drops: ${dropped.join('; ')}`;
   if (check.dropArchived === true)
-    return [`${finding}. They stay in its history ${history}${archived.hasGroups === true ? PRUNED : ''}`];
-  // The archive has a log only of its first group, and none with shards, which lack `hasGroups`.
-  const isInLog = archived.hasGroups !== undefined && behind.every(({ ahead }) => ahead === positions?.[0]);
+    return [`${finding}. They stay in its history ${history}${archived.hasGroups === true ? PRUNED : ''}`, ...damage];
+  const isInLog = archived.hasLog === true && behind.every(({ ahead }) => ahead === positions?.[0]);
   return refuseRecovery(
     `${finding}. To keep them, restore instead, on empty nodes: "raftctl init --from ${location} --cluster ` +
       `${history}"${parametersHint(location)} (docs/runbooks/backup-and-restore.md). ` +
       `That drops all writes after that date${archived.hasGroups === true ? OTHER_GROUPS : ''}. ` +
-      `To recover without the archived writes, add --drop-archived${isInLog ? OWN_ENTRIES : ''}`,
+      `To recover without the archived writes, add --drop-archived${isInLog ? OWN_ENTRIES : ''}` +
+      damage.map((text) => `. Also, ${text}`).join(''),
   );
+}
+
+function damageWarnings({ location, damaged = [] }: ArchivedWrites): string[] {
+  if (damaged.length === 0) return [];
+  const more = damaged.length > NAMED_BACKUPS ? `, and ${damaged.length - NAMED_BACKUPS} more` : '';
+  return [
+    `damaged backups in ${location} were not compared, and no restore can use them: ` +
+      `${damaged.slice(0, NAMED_BACKUPS).join(', ')}${more}. "raftctl archive verify" checks all backups`,
+  ];
 }
 
 function notCompared(why: string): string {
