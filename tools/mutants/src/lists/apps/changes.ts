@@ -128,7 +128,13 @@ export const CHANGES: readonly Mutant[] = [
     ': isObject(result) && !isCopy &&',
   ),
   app('nested-field-needs-no-migration', FITS, 'changes/nested-fields', 'added.length === 0', 'added.length >= 0'),
-  app('unchanged-build-is-refused', FITS, 'changes/nested-fields', 'isRecorded(code, manifest) ?', 'false ?'),
+  app(
+    'unchanged-build-is-refused',
+    FITS,
+    'changes/nested-fields',
+    'isRecorded(code, manifest) ?',
+    'added.length < 0 ?',
+  ),
   app('baseline-outlasts-a-rollback', FITS, 'changes/change-log', 'base, hasBaseline, keyClock', 'base, keyClock'),
   app('row-loses-a-property', FITS, 'changes/migration-results', 'paths.length === 0', 'paths.length >= 0'),
   app(

@@ -185,7 +185,7 @@ export const RESTORE: readonly Mutant[] = [
     'a backup is complete or absent',
     'backup/snapshot-file',
     'await verifyAnyBackup(readFile(temporary), readState);',
-    '{ header: last, groups: undefined };',
+    '{ header: last as unknown as ResourceHeader, groups: undefined };',
   ),
   kit(
     'backup-overwrites-another',

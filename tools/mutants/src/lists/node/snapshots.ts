@@ -164,14 +164,14 @@ export const SNAPSHOTS: readonly Mutant[] = [
     'rule 14',
     'node/snapshots/snapshot-installer',
     'else if (failure !== undefined) this.#unreadable(record, failure.error, signal.aborted);',
-    'else if (failure !== undefined) this.#installed(record, { ...record, sessions: this.#deps.applier.sessions, digests: {} }, clock.now() - startedAt);',
+    'else if (failure !== undefined) this.#installed(record, { ...record, sessions: this.#deps.applier.sessions, outcomes: this.#deps.applier.outcomes, digests: {} }, clock.now() - startedAt);',
   ),
   one(
     'an-app-that-cannot-install-goes-on',
     'S3',
     'node/snapshots/snapshot-installer',
     'else if (loaded === undefined) this.#deps.stop(new AppFailedError(record.index, thrown?.error));\n    else this.#installed(record, loaded, clock.now() - startedAt);',
-    'else this.#installed(record, loaded ?? { ...record, sessions: this.#deps.applier.sessions, digests: {} }, clock.now() - startedAt);',
+    'else this.#installed(record, loaded ?? { ...record, sessions: this.#deps.applier.sessions, outcomes: this.#deps.applier.outcomes, digests: {} }, clock.now() - startedAt);',
   ),
   one(
     'entries-are-removed-while-they-are-read',
