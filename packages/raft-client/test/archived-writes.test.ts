@@ -1,5 +1,6 @@
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
+import { fetchArchivedWrites } from '../src/recovery/archive-service.js';
 import { type ArchiveCheck, checkArchivedWrites } from '../src/recovery/archived-writes.js';
 
 describe('the archive as a survivor', () => {
@@ -33,14 +34,29 @@ describe('the archive as a survivor', () => {
     expect(warning).to.include('also of a, b.').and.include('newer backups replace those of groups');
   });
 
-  it('names the damaged backups of groups, whatever the result of the comparison', () => {
-    const damaged = { ...archived, damaged: ['a/1', 'b/1', 'c/1', 'd/1', 'e/1', 'f/1', 'g/1'] };
+  it('names the groups whose newest backup is damaged, whatever the result of the comparison', () => {
+    const damaged = { ...archived, damaged: ['a', 'b'] };
     const at = (lastIndex: number, dropArchived: boolean) =>
       checkArchivedWrites(damaged, { survivors: [{ group: 'g', lastTerm: 5, lastIndex }], dropArchived });
-    const warning = /damaged backups in \/a were not compared.*a\/1, b\/1, c\/1, d\/1, e\/1, and 2 more/;
+    const warning = /newest backup of 2 groups \(a, b\) is damaged.*or lacks it: see "raftctl archive verify \/a"/;
     expect(at(100, false).join()).to.match(warning);
     expect(at(99, true).join()).to.match(warning).and.include('stay in its history');
     expect(() => at(99, false)).to.throw(warning);
+  });
+
+  it('advises to verify the archive before a restore, and before it is given up', () => {
+    expect(() => check(5, 99)).to.throw(/"raftctl archive verify \/a" finds the archive intact, and restore/);
+    expect(() => checkArchivedWrites({ failure: 'cut short' }, { survivors: [], dropArchived: false })).to.throw(
+      /raftctl archive verify.*--drop-archived/,
+    );
+  });
+
+  it('is read from a host that reports the other groups, if an older one has an equally new reading', async () => {
+    const readings = { old: archived, new: { ...archived, hasGroups: true } };
+    const call = async (_service: string, _method: string, _request: Uint8Array, { node }: { node: 'old' | 'new' }) =>
+      new TextEncoder().encode(JSON.stringify(readings[node]));
+    const hosts = Object.keys(readings).map((id) => ({ id, address: id }));
+    expect(await fetchArchivedWrites({ call } as never, hosts as never)).to.deep.equal(readings.new);
   });
 
   it('needs consent if the archive cannot be read', () => {

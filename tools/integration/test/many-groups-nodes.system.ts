@@ -1,4 +1,4 @@
-import { createReadStream, globSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
+import { cpSync, createReadStream, globSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { connectionOf } from '@lolraft/cli';
@@ -232,6 +232,9 @@ describe('raftctl and the groups of a node that is down', function () {
         mkdirSync(folder, { recursive: true });
         writeFileSync(path.join(folder, `${Date.now()}-999999-00000000-1000`), '');
       }
+    // The backup of one group in the folder of another is damaged too.
+    for (const folder of globSync('groups/*/duo', { cwd: backup.to }).map((name) => path.join(backup.to, name)))
+      cpSync(folder, path.join(folder, '../mixed'), { recursive: true });
     const words = ['recover', cluster.path('n1'), '--into', cluster.path('recovered'), '--yes-i-know'];
     const refused = await runWith(...words);
     expect([refused.code, refused.text.includes('group eu up to entry')], refused.text).to.deep.equal([1, true]);
@@ -239,7 +242,7 @@ describe('raftctl and the groups of a node that is down', function () {
     const recovered = await runWith(...words, '--drop-archived');
     expect([recovered.code, recovered.text.includes('lacks: duo.')], recovered.text).to.deep.equal([0, true]);
     for (const { text: said } of [refused, recovered])
-      expect(said).to.match(/damaged backups .*\/damaged\/\d+-999999-.*\/eu\/\d+-999999-/);
+      expect(said).to.match(/newest backup of 3 groups \(damaged, eu, mixed\) is damaged/);
   });
 
   it('retires it only with consent if it may have the only copy of a group', async () => {

@@ -90,7 +90,12 @@ export async function listGroupBackups(
 
 /** Reads a backup completely. @throws {CorruptionError} also if it is that of another group. */
 export async function verifyGroupBackup(id: GroupId, bytes: AsyncIterable<Uint8Array>): Promise<void> {
-  const { group } = parseStoredGroupName((await verifyBackupBytes(bytes)).group);
+  checkGroup(id, await verifyBackupBytes(bytes));
+}
+
+/** @throws {CorruptionError} if the header is that of another group's backup. */
+export function checkGroup(id: GroupId, header: { readonly group: GroupId }): void {
+  const { group } = parseStoredGroupName(header.group);
   if (group !== id) throw new CorruptionError(`it is a backup of group ${group}`);
 }
 

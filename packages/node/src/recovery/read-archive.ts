@@ -1,7 +1,7 @@
 import type { ArchivedPosition, ArchivedWrites, ArchiveReading } from '@lolraft/raft-client/internal';
 import { type Archive, CorruptionError, type RaftHost } from '@lolraft/raft-core';
 import { eraOf, errorMessage, forEachLimited, raceAbort, readResourceHeader } from '@lolraft/raft-core/internal';
-import { listGroupBackups } from '../archive/group-parts.js';
+import { checkGroup, listGroupBackups } from '../archive/group-parts.js';
 import { listMarked, type LogIdentity, storesOf } from '../archive/own-history.js';
 import { type Backup, lastSegments, listBackups, SHARDS } from '../archive/parts.js';
 import { readPositions } from '../archive/positions.js';
@@ -58,7 +58,7 @@ async function newestWrites(
   const { date, ...end } = await endOfLog(archive, backup, signal);
   const { positions: others, damaged } = await otherGroups(archive, history, signal);
   const positions = [{ group: survivor.group, ...end }, ...others];
-  return { ...source, date, positions, hasGroups: others.length > 0, hasLog: true, damaged };
+  return { ...source, date, positions, hasGroups: others.length + damaged.length > 0, hasLog: true, damaged };
 }
 
 /** The last entry that a restore of this backup reaches. */
@@ -82,8 +82,8 @@ async function endOfLog(
 }
 
 /**
- * Where the newest intact backup of each group other than `main` ends, and which newer ones have a damaged header.
- * The archive has no log of those groups.
+ * Where the newest intact backup of each group other than `main` ends, and the groups whose newest one has a damaged
+ * header. The archive has no log of those groups.
  */
 async function otherGroups(
   archive: Archive,
@@ -91,19 +91,20 @@ async function otherGroups(
   signal: AbortSignal,
 ): Promise<{ readonly positions: ArchivedPosition[]; readonly damaged: string[] }> {
   const positions: ArchivedPosition[] = [];
-  const damaged: string[] = [];
+  const damaged = new Set<string>();
   await forEachLimited(await listGroupBackups(archive, history, signal), CONCURRENT_READS, async ([group, backups]) => {
     for (const { name } of backups)
       try {
-        const { index, term } = await readResourceHeader(archive.get(name, signal));
-        positions.push({ group, index, term });
+        const header = await readResourceHeader(archive.get(name, signal));
+        checkGroup(group, header);
+        positions.push({ group, index: header.index, term: header.term });
         return;
       } catch (error) {
         if (!isDamage(error)) throw error;
-        damaged.push(name);
+        damaged.add(group);
       }
   });
-  return { positions, damaged: damaged.sort() };
+  return { positions, damaged: [...damaged].sort() };
 }
 
 /**

@@ -2,7 +2,7 @@ import { MethodNotFoundError, type MountedService } from '@lolraft/raft-core';
 import { isRemoteFailure } from '../calls/remote-failure.js';
 import type { RaftClient } from '../raft-client.js';
 import { adminCaller, adminMethod } from './admin-methods.js';
-import type { ArchiveReading } from './archived-writes.js';
+import type { ArchivedWrites, ArchiveReading } from './archived-writes.js';
 import { INSPECT_TIMEOUT } from './find-hosts.js';
 import type { InspectedHost } from './host-state.js';
 
@@ -37,6 +37,10 @@ export async function fetchArchivedWrites(
     }
   };
   const readings = (await Promise.all(hosts.map(readAt))).filter((each) => each !== null);
-  const [newest] = readings.filter((each) => 'date' in each).sort((a, b) => b.date - a.date);
+  // Among equally new readings, one by a build that reports the groups other than `main` comes first.
+  const reportsGroups = ({ hasGroups }: ArchivedWrites): number => (hasGroups === undefined ? 0 : 1);
+  const [newest] = readings
+    .filter((each) => 'date' in each)
+    .sort((a, b) => b.date - a.date || reportsGroups(b) - reportsGroups(a));
   return newest ?? readings.find((each) => 'failure' in each) ?? readings[0] ?? null;
 }

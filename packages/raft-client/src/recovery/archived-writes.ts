@@ -1,15 +1,16 @@
 // The archive as a survivor: it may have writes that all surviving replicas lack.
+// The comparison reads only the ends of the log and the headers of backups, so it does not show that a restore works.
+// Each message that may lead to a restore, or to giving one up, therefore names `raftctl archive verify`.
 import { eraOf } from '@lolraft/raft-core/internal';
+import { groupsText } from '../diagnosis/names.js';
 import type { InspectedReplica } from './host-state.js';
 import { refuseRecovery } from './losses.js';
 
 /** The groups whose entries a message describes. It only names further ones. */
 const DESCRIBED_GROUPS = 5;
-/** The damaged backups that a message names. It only counts further ones. */
-const NAMED_BACKUPS = 5;
 const OTHER_GROUPS =
   ', and sets the groups other than main back to their last backups. To keep only such a group, copy its newest ' +
-  'backup below groups/, recover, and restore the copy under another name (docs/reference/groups.md#one-group)';
+  'intact backup below groups/, recover, and restore the copy under another name (docs/reference/groups.md#one-group)';
 const OWN_ENTRIES = '. The entries of elections and backups count too: "raftctl archive log" shows the real writes';
 const PRUNED = ', but newer backups replace those of groups other than main: copy the ones that you need now';
 
@@ -31,7 +32,7 @@ export interface ArchivedWrites {
   readonly hasGroups?: boolean;
   /** Whether it has the log of the first group in `positions`. With shards it has none. Older builds do not say. */
   readonly hasLog?: boolean;
-  /** The names of the groups' backups that are newer than `positions`, and whose headers are damaged. */
+  /** The groups other than `main` whose newest backup has a damaged header. */
   readonly damaged?: readonly string[];
 }
 
@@ -60,8 +61,8 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
     const finding = notCompared(archived.failure);
     if (check.dropArchived === true) return [finding];
     return refuseRecovery(
-      `${finding}. Make it readable, or name it with --archive if you recover a directory. ` +
-        'To recover without its writes, add --drop-archived',
+      `${finding}. Make it readable, or name it with --archive if you recover a directory. If it is damaged or ` +
+        'incomplete, "raftctl archive verify" with its location shows what a restore still reaches. To recover without its writes, add --drop-archived',
     );
   }
   const { location, history, positions } = archived;
@@ -88,8 +89,9 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
     return [`${finding}. They stay in its history ${history}${archived.hasGroups === true ? PRUNED : ''}`, ...damage];
   const isInLog = archived.hasLog === true && behind.every(({ ahead }) => ahead === positions?.[0]);
   return refuseRecovery(
-    `${finding}. To keep them, restore instead, on empty nodes: "raftctl init --from ${location} --cluster ` +
-      `${history}"${parametersHint(location)} (docs/runbooks/backup-and-restore.md). ` +
+    `${finding}. To keep them, check that ${verifyCommand(location)} finds the archive intact, and restore instead, ` +
+      `on empty nodes: "raftctl init --from ${location} --cluster ${history}"${parametersHint(location)} ` +
+      '(docs/runbooks/backup-and-restore.md). ' +
       `That drops all writes after that date${archived.hasGroups === true ? OTHER_GROUPS : ''}. ` +
       `To recover without the archived writes, add --drop-archived${isInLog ? OWN_ENTRIES : ''}` +
       damage.map((text) => `. Also, ${text}`).join(''),
@@ -98,12 +100,13 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
 
 function damageWarnings({ location, damaged = [] }: ArchivedWrites): string[] {
   if (damaged.length === 0) return [];
-  const more = damaged.length > NAMED_BACKUPS ? `, and ${damaged.length - NAMED_BACKUPS} more` : '';
   return [
-    `damaged backups in ${location} were not compared, and no restore can use them: ` +
-      `${damaged.slice(0, NAMED_BACKUPS).join(', ')}${more}. "raftctl archive verify" checks all backups`,
+    `the newest backup of ${groupsText(damaged)} is damaged, and was not compared. A restore sets such a group back ` +
+      `further, or lacks it: see ${verifyCommand(location)}`,
   ];
 }
+
+const verifyCommand = (location: string): string => `"raftctl archive verify ${location}"`;
 
 function notCompared(why: string): string {
   return `the survivors were not compared with an archive, which may have newer writes: ${why}`;
