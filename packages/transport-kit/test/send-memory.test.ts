@@ -40,6 +40,14 @@ function sender({ freesFrames = true, isStuck = false } = {}) {
   return { frames, send, received, drain, tick, blocks };
 }
 
+describe('a connection whose channel does not drain', () => {
+  it('writes at most 512 KiB to it, so that a later message of a higher class overtakes the rest', () => {
+    const slow = sender({ isStuck: true });
+    for (let i = 0; i < 40; i++) slow.send(i, 200_000);
+    expect(slow.frames.reduce((sum, { length }) => sum + length, 0)).to.be.within(1, 512 * 1024);
+  });
+});
+
 describe('send memory', () => {
   it('is one block for all connections whose writes complete synchronously', () => {
     const [a, b] = [sender(), sender()];

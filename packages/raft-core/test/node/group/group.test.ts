@@ -177,6 +177,18 @@ describe('a group', () => {
     expect(after.ending).to.equal('CLOSED not_applied');
   });
 
+  it('gives the app only the entries that are committed', async () => {
+    const { clock, app, group, inject } = await leader();
+    app.calls.length = 0;
+    const writes = [watch(group.write(payload)), watch(group.write(payload))];
+    await clock.settle();
+    const { lastIndex, lastTerm } = group.log;
+    inject({ type: 'appendReply', term: lastTerm, accepted: true, matchIndex: lastIndex - 1 });
+    await clock.settle();
+    expect(app.calls).to.deep.equal([{ commands: 1, blocks: 1 }]);
+    expect(writes.map(({ ending }) => ending)).to.deep.equal(['done', 'open']);
+  });
+
   it('batches the writes of one turn', async () => {
     const { clock, disk, app, transport, group, agree } = await leader();
     disk.written.length = 0;

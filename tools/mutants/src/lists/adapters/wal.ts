@@ -18,13 +18,16 @@ export const WAL: readonly Mutant[] = [
     'await syncDirectory(this.path);\n      return file;',
     'return file;',
   ),
-  wal(
-    'wal-a-failed-write-does-not-poison-the-store',
-    'rule 17, D4',
-    'wal-storage',
-    'throw isRefusal(error) ? error : this.#failure.note(error);',
-    'throw isRefusal(error) ? error : new Failure(this.#path).note(error);',
-  ),
+  {
+    name: 'wal-a-failed-write-does-not-poison-the-store',
+    breaks: 'rule 17, D4',
+    // The queue and the caller each record the failure.
+    edits: ['if (!isRefusal(error)) ', 'throw isRefusal(error) ? error : '].map((start) => ({
+      file: 'packages/storage-wal/src/wal-storage.ts',
+      find: `${start}this.#failure.note(error);`,
+      replace: `${start}new Failure(this.#path).note(error);`,
+    })),
+  },
   wal(
     'wal-background-failure-is-ignored',
     'rule 17, D4',
