@@ -1,3 +1,5 @@
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import {
   type Backup,
   type CheckedBackup,
@@ -8,12 +10,15 @@ import {
   UPLOADS_PER_MERGE,
 } from '@lolraft/node/internal';
 import { type Archive, EntryBatch, EntryKind } from '@lolraft/raft-core';
+import { encodeResource, openResource } from '@lolraft/raft-core/internal';
 import { BenchError } from '../errors.js';
 import { replaced } from './virtual-time.js';
 
 export const HOUR = 3_600_000;
 export const DAY = 24 * HOUR;
 export const HISTORY = 'bench-0';
+/** The term and the log time of every entry. */
+const [TERM, LOG_TIME] = [1, 0];
 
 interface Period {
   readonly milliseconds: number;
@@ -55,12 +60,13 @@ export class SteadyWrites {
     const proposals = Array.from({ length: commands }, () => command);
     for (let upload = 1; upload * schedule.logInterval <= milliseconds; upload++) {
       if (this.#backup === undefined || this.#date - this.#backup.date >= schedule.every) {
-        const size = this.#snapshot.length;
+        const snapshot = await this.#snapshotOfLastEntry();
+        const size = snapshot.length;
         this.#backup = newBackup({ history: HISTORY, index: this.#index, date: this.#date, size, version: '1' });
-        await archive.put(this.#backup.name, [this.#snapshot]);
+        await archive.put(this.#backup.name, [snapshot]);
         await markVerified(archive, this.#backup, schedule.every, signal);
       }
-      const { firstIndex: first, lastIndex, bytes } = EntryBatch.pack(this.#index + 1, 1, 0, proposals);
+      const { firstIndex: first, lastIndex, bytes } = EntryBatch.pack(this.#index + 1, TERM, LOG_TIME, proposals);
       this.#index = lastIndex;
       this.#date += schedule.logInterval;
       await putSegment(archive, HISTORY, [{ first, bytes, dates: [[lastIndex, this.#date]] }]);
@@ -68,5 +74,11 @@ export class SteadyWrites {
       await beforeMerge?.();
       await pruning.run(this.#backup);
     }
+  }
+
+  /** A backup must name the log's entry at its index. Otherwise a restore takes it for that of a clone. */
+  async #snapshotOfLastEntry(): Promise<Uint8Array> {
+    const { header, state } = await openResource(Readable.from([this.#snapshot]));
+    return await buffer(encodeResource({ ...header, index: this.#index, term: TERM, time: LOG_TIME }, [], state));
   }
 }

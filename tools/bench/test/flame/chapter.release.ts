@@ -106,7 +106,7 @@ describe('the chapter on performance analysis', function () {
     [
       'a command that throws',
       requests.replace('function setup', 'function unused').replace(/\{ id: n.*\}/, 'null'),
-      /request \d failed: COMMAND_FAILED.*users\.ts:14/s,
+      /request \d failed: COMMAND_FAILED.*users\.ts:13/s,
     ],
   ];
   for (const [what, module, message] of mistakes) {
