@@ -7,6 +7,7 @@ import type { EntryId } from '../src/archive/entry-id.js';
 import { ForeignCheck } from '../src/archive/foreign-check.js';
 import { startLeaderWork } from '../src/archive/leader-work.js';
 import { LogTail } from '../src/archive/log-tail.js';
+import { MemberCheck } from '../src/archive/member-check.js';
 import { readBackup } from '../src/archive/options.js';
 import { dateOfOrigin, type Origin } from '../src/archive/origin.js';
 import type { MarkedHistory } from '../src/archive/own-history.js';
@@ -111,6 +112,18 @@ describe('the rules of an archive', () => {
     const write = () => new RecordWriter(archive, options, stop.signal).ensure({ id: 'h' } as MarkedHistory, [], ['a']);
     await Promise.all([write(), write(), write()]);
     expect(archive.objects.size).to.equal(1);
+  });
+
+  it('continues only a history that a member has reached, and none of a lost cluster with its id', async () => {
+    const deps = await withBackups(0);
+    await deps.archive.put('members/c-0/lost', [Buffer.from('x')]);
+    const historyAt = (store: string) => {
+      const configuration = { voters: [{ id: 'n1', store }], outgoing: [], learners: [] };
+      const group = { log: { lastTerm: 1 }, configuration } as unknown as RaftGroup;
+      const options = { label: { name: 'shop' }, origin: undefined, hasRandomId: false, hasShards: false };
+      return new MemberCheck({ ...deps, group }, { ...options, cluster: 'c', store, ownLog: noLog }).lookUpHistory();
+    };
+    expect([await historyAt('lost'), await historyAt('new')]).to.deep.equal(['c-0', undefined]);
   });
 
   it('takes a lower term of a shard for an old copy, also with a longer log', () => {
