@@ -56,7 +56,7 @@ describe('the archive as a survivor', () => {
     const call = async (_service: string, _method: string, _request: Uint8Array, { node }: { node: 'old' | 'new' }) =>
       new TextEncoder().encode(JSON.stringify(readings[node]));
     const hosts = Object.keys(readings).map((id) => ({ id, address: id }));
-    expect(await fetchArchivedWrites({ call } as never, hosts as never)).to.deep.equal(readings.new);
+    expect(await fetchArchivedWrites({ call }, hosts as never)).to.deep.equal(readings.new);
   });
 
   it('needs consent if the archive cannot be read', () => {
