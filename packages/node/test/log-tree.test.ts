@@ -2,7 +2,7 @@ import { EntryBatch, EntryKind } from '@lolraft/raft-core';
 import { expect } from 'chai';
 import { describe, it } from 'mocha';
 import { idIn } from '../src/archive/entry-id.js';
-import { readTree } from '../src/archive/log-tree.js';
+import { readTree, SeenSegments } from '../src/archive/log-tree.js';
 import { mergeSegments } from '../src/archive/merge.js';
 import { segmentsAfter } from '../src/archive/parts.js';
 import { putSegment, readSegments } from '../src/archive/segment.js';
@@ -97,6 +97,67 @@ describe('the tree of an archived log', () => {
       ).tree.hasFork,
     ).to.equal(true);
   });
+
+  for (const [what, uploads, hasFork, downloads] of [
+    [
+      'one log',
+      [
+        ['a', 1, 15],
+        ['a', 16, 20],
+      ],
+      false,
+      0,
+    ],
+    [
+      'a link to another entry',
+      [
+        ['a', 1, 15],
+        ['b', 16, 20],
+      ],
+      true,
+      0,
+    ],
+    [
+      'two logs with the same indexes',
+      [
+        ['a', 11, 16],
+        ['b', 11, 16],
+      ],
+      true,
+      0,
+    ],
+    [
+      'an equal overlap',
+      [
+        ['a', 1, 20],
+        ['a', 11, 12],
+      ],
+      false,
+      1,
+    ],
+    [
+      'an overlap that differs',
+      [
+        ['a', 1, 20],
+        ['b', 11, 12],
+      ],
+      true,
+      1,
+    ],
+  ] as const)
+    it(`downloads a segment that was seen only to cut it: ${what}`, async () => {
+      const { archive, segments } = await archiveOf(uploads, true);
+      const seen = new SeenSegments();
+      for await (const [segment, read, link] of readSegments(archive, segments))
+        seen.add(segment, read instanceof Error ? expect.fail(read.message) : read, link);
+      const [get, names] = [archive.get.bind(archive), new Set<string>()];
+      archive.get = (name) => {
+        names.add(name);
+        return get(name);
+      };
+      const tree = await readTree(archive, { backups: [], segments }, undefined, { seen });
+      expect([tree.hasFork, names.size]).to.deep.equal([hasFork, downloads]);
+    });
 
   it('keeps its links in merged segments', async () => {
     const stored = await archiveOf(singles('a', 5, 130), true);

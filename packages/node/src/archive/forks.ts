@@ -8,7 +8,7 @@ import { type Archive, InvalidArgumentError } from '@lolraft/raft-core';
 import { verifyBackupBytes } from '../backup/restore-source.js';
 import { type EntryName, idIn, tagOf } from './entry-id.js';
 import { readLog } from './log-reader.js';
-import { type Levels, type LogNode, readTree } from './log-tree.js';
+import { type Levels, type LogNode, readTree, type SeenSegments } from './log-tree.js';
 import { type Backup, inLogOrder, type Parts, type Point, periodsOf, pointText, type Segment } from './parts.js';
 import { DatedBatch, entriesIn, isDamage, readSegments } from './segment.js';
 
@@ -53,8 +53,13 @@ export function overlapping(listed: readonly Segment[]): Segment[] {
     .reverse();
 }
 
-export async function hasFork(archive: Archive, parts: Parts, signal?: AbortSignal): Promise<boolean> {
-  return (await readTree(archive, parts, signal)).hasFork;
+export async function hasFork(
+  archive: Archive,
+  parts: Parts,
+  signal?: AbortSignal,
+  seen?: SeenSegments,
+): Promise<boolean> {
+  return (await readTree(archive, parts, signal, { seen })).hasFork;
 }
 
 /** Finds the first fork, for which it reads all of the log. @param parts all of one history. */
@@ -161,7 +166,7 @@ export async function readBranch(
   name: BranchName,
   signal?: AbortSignal,
 ): Promise<Parts> {
-  const nodes = (await readTree(archive, parts, signal, name.index)).levels().flat();
+  const nodes = (await readTree(archive, parts, signal, { extra: name.index })).levels().flat();
   const isNamed = ({ last }: LogNode): boolean =>
     last.index === name.index && [last, { ...last, checksum: undefined }].some((id) => tagOf(id) === name.tag);
   const children = Map.groupBy(nodes, ({ parent }) => parent);

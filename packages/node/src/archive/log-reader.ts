@@ -1,4 +1,5 @@
 import { type Archive, CorruptionError } from '@lolraft/raft-core';
+import type { SeenSegments } from './log-tree.js';
 import { type Segment, segmentsAfter, unbroken } from './parts.js';
 import { type DatedBatch, entriesIn, readSegments } from './segment.js';
 
@@ -14,13 +15,15 @@ export interface Gap {
  * Yields each entry after `after` once, up to `to` or the end of `listed`. The leader may merge segments meanwhile, so
  * it lists the log again before it reports a gap.
  * @param listed the result of `segmentsAfter`, or the segments of a branch. A new listing would add others to those.
+ * @param range its `seen` gets each intact segment that is read.
  */
 export async function* readLog(
   archive: Archive,
   listed: readonly Segment[],
-  { after, to = Infinity }: { readonly after: number; readonly to?: number },
+  range: { readonly after: number; readonly to?: number; readonly seen?: SeenSegments | undefined },
   signal?: AbortSignal,
 ): AsyncGenerator<DatedBatch | Gap, void> {
+  const { after, to = Infinity, seen } = range;
   const last = Math.min(
     to,
     listed.reduce((max, { index }) => Math.max(max, index), 0),
@@ -34,11 +37,12 @@ export async function* readLog(
     const chain = unbroken(usable, from - 1);
     if (chain.length > 0) {
       isFresh = false;
-      for await (const [segment, read] of readSegments(archive, chain, signal)) {
+      for await (const [segment, read, link] of readSegments(archive, chain, signal)) {
         if (read instanceof Error) {
           failed.set(segment.name, read);
           break;
         }
+        seen?.add(segment, read, link);
         yield* entriesIn(read, next, last);
         next = segment.index + 1;
       }

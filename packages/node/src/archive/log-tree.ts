@@ -34,6 +34,32 @@ interface Piece {
   readonly digest: number;
 }
 
+function pieceOf(
+  segment: Segment,
+  read: readonly DatedBatch[],
+  link: EntryId | undefined,
+  from: number,
+  to: number,
+): Piece {
+  const batches = entriesIn(read, from, to);
+  return {
+    segment,
+    link,
+    first: idIn((batches[0] as DatedBatch).batch, from),
+    last: idIn((batches.at(-1) as DatedBatch).batch, to),
+    digest: batches.reduce((sum, { bytes }) => crc32(bytes, sum), 0),
+  };
+}
+
+/** What a tree needs of segments that were read for another purpose, so that it does not download them again. */
+export class SeenSegments {
+  readonly pieces = new Map<string, Piece>();
+
+  add(segment: Segment, read: readonly DatedBatch[], link: EntryId | undefined): void {
+    this.pieces.set(segment.name, pieceOf(segment, read, link, segment.first, segment.index));
+  }
+}
+
 interface Cut {
   readonly pieces: Piece[];
   readonly backups: (readonly [Backup, EntryId])[];
@@ -62,16 +88,17 @@ export class LogTree {
   addSegment(segment: Segment, read: readonly DatedBatch[], link: EntryId | undefined): void {
     for (let [from, at] = [segment.first, this.#positionOf(segment.first)]; from <= segment.index; at++) {
       const to = this.#indexes[at] as number;
-      const batches = entriesIn(read, from, to);
-      this.#cuts.get(to)?.pieces.push({
-        segment,
-        link,
-        first: idIn((batches[0] as DatedBatch).batch, from),
-        last: idIn((batches.at(-1) as DatedBatch).batch, to),
-        digest: batches.reduce((sum, { bytes }) => crc32(bytes, sum), 0),
-      });
+      this.#cuts.get(to)?.pieces.push(pieceOf(segment, read, link, from, to));
       from = to + 1;
     }
+  }
+
+  /** @returns false if the segment must be read, because it was not seen, or has a cut inside. */
+  addSeen({ name, first, index }: Segment, seen: SeenSegments | undefined): boolean {
+    const piece = seen?.pieces.get(name);
+    if (piece === undefined || this.#indexes[this.#positionOf(first)] !== index) return false;
+    this.#cuts.get(index)?.pieces.push(piece);
+    return true;
   }
 
   /** The position of the first cut at or after an index. */
@@ -148,14 +175,20 @@ export async function readBackupId(
   }
 }
 
-/** Reads the parts into a tree, and leaves out damaged ones. @param extra see the constructor. */
-export async function readTree(archive: Archive, parts: Parts, signal?: AbortSignal, extra?: number): Promise<LogTree> {
+/** Reads the parts into a tree, and leaves out damaged ones. For `extra`, see the constructor. */
+export async function readTree(
+  archive: Archive,
+  parts: Parts,
+  signal?: AbortSignal,
+  { extra, seen }: { readonly extra?: number; readonly seen?: SeenSegments | undefined } = {},
+): Promise<LogTree> {
   const tree = new LogTree(parts, extra);
   for (const backup of parts.backups) {
     const id = await readBackupId(archive, backup, signal);
     if (id !== undefined) tree.addBackup(backup, id);
   }
-  for await (const [segment, read, link] of readSegments(archive, parts.segments, signal))
+  const unread = parts.segments.filter((segment) => !tree.addSeen(segment, seen));
+  for await (const [segment, read, link] of readSegments(archive, unread, signal))
     if (!(read instanceof Error)) tree.addSegment(segment, read, link);
   return tree;
 }

@@ -18,6 +18,7 @@ import { entryTestOf, forkText, hasFork, overlapping, parseBranch, readBranch, r
 import { endsText, hasData, type History, historyText } from './histories.js';
 import { type ClusterLabel, isSameCluster } from './history-record.js';
 import { readLog } from './log-reader.js';
+import { SeenSegments } from './log-tree.js';
 import {
   type Backup,
   endOf,
@@ -117,9 +118,17 @@ export async function findRestorePoint(
   );
   const segments =
     branchParts?.segments ?? (await segmentsAfter(archive, id, target.at === undefined ? backup.index : 0, signal));
-  let scanned = await scan(archive, segments, backup, limits, options);
+  const seen = new SeenSegments();
+  let scanned = await scan(archive, segments, backup, limits, options, seen);
   if (!hasShards && !isBranch) {
-    const index = await lastCertainIndex(archive, { backups, segments }, backup, scanned.lastRead, limits, options);
+    const index = await lastCertainIndex(
+      archive,
+      { backups, segments, seen },
+      backup,
+      scanned.lastRead,
+      limits,
+      options,
+    );
     if (index < scanned.point.index) scanned = await scan(archive, segments, backup, { ...limits, index }, options);
   }
   const { point, configuration, lastRead, isReached, damage, later = [] } = scanned;
@@ -176,13 +185,13 @@ async function allParts(
 
 /**
  * The index up to which the history has only one log, as far as that concerns the point.
- * @param parts all backups, and at least the segments after `backup`.
+ * @param parts all backups, at least the segments after `backup`, and those that the scan has seen.
  * @param reached where a scan has ended, which follows any of the logs.
  * @throws {InvalidArgumentError} if the point lies behind a fork.
  */
 async function lastCertainIndex(
   archive: Archive,
-  parts: Parts,
+  parts: Parts & { readonly seen: SeenSegments },
   backup: Backup & Configured,
   reached: number,
   limits: Point,
@@ -201,7 +210,7 @@ async function lastCertainIndex(
     segments: [...earlier, ...later],
   };
   onProgress('comparing the parts of the log');
-  if (!(await hasFork(archive, near, signal))) return Infinity;
+  if (!(await hasFork(archive, near, signal, parts.seen))) return Infinity;
   const { backups, segments } = await allParts(archive, { id: backup.history, backups: parts.backups }, signal);
   const fork = await readFork(archive, { backups, segments }, signal);
   if (fork === undefined || limits.index < fork.index) return Infinity;
@@ -279,6 +288,7 @@ async function scan(
   backup: Point & Configured,
   limits: Point,
   { dateOf, onProgress, signal }: SearchOptions,
+  seen?: SeenSegments,
 ): Promise<Scan> {
   const { index, date } = backup;
   let point = { index, date };
@@ -286,7 +296,7 @@ async function scan(
   let lastConfiguration = configuration;
   let lastRead = index;
   const result = (): Scan => ({ point, configuration, term, lastRead, isReached: lastRead >= limits.index });
-  for await (const read of readLog(archive, segments, { after: index, to: limits.index }, signal)) {
+  for await (const read of readLog(archive, segments, { after: index, to: limits.index, seen }, signal)) {
     if (!(read instanceof DatedBatch)) return { ...result(), damage: read.damage };
     onProgress(`verifying the log: ${pointText(point)}`);
     const { batch } = read;
