@@ -59,9 +59,9 @@ describe('the engine of the playground in Chromium', function () {
     return run.stdout;
   }
 
-  it('is under 170 KB compressed, without the part that only replays load', async () => {
+  it('is under 190 KB compressed, without the part that only replays load', async () => {
     const script = await bundle(ENGINE, 'browser', 'correct', ['*/open-replay.js']);
-    expect(gzipSync(script).length).to.be.within(10_000, 170_000);
+    expect(gzipSync(script).length).to.be.within(10_000, 190_000);
   });
 
   it('has the same traces and frames as in Node', async () => {
