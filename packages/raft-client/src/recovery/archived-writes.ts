@@ -62,7 +62,8 @@ export function checkArchivedWrites(archived: ArchiveReading, check: ArchiveChec
     if (check.dropArchived === true) return [finding];
     return refuseRecovery(
       `${finding}. Make it readable, or name it with --archive if you recover a directory. If it is damaged or ` +
-        'incomplete, "raftctl archive verify" with its location shows what a restore still reaches. To recover without its writes, add --drop-archived',
+        'incomplete, "raftctl archive verify" with its location shows what a restore still reaches. ' +
+        'To recover without its writes, add --drop-archived',
     );
   }
   const { location, history, positions } = archived;
